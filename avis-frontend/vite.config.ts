@@ -2,9 +2,9 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
 /** The AION that `npm run dev` proxies to. Its services share this address when they run in one process. */
-const aion = process.env.AION_URL ?? "http://127.0.0.1:11080";
+const aionUrl = process.env.AION_URL ?? "http://127.0.0.1:11080";
 
-const proxy = { "/api": { target: aion, changeOrigin: true } };
+const proxy = { "/api": { target: aionUrl, changeOrigin: true } };
 
 export default defineConfig({
   // Use relative URLs, so that the page also works under a reverse proxy's path prefix.

@@ -1,6 +1,6 @@
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { currentPulse, onPulse } from "./api/pulse";
+import { currentSnapshot, onSnapshot } from "./api/snapshot";
 import { watchSignInCodes } from "./api/session";
 import "./base.css";
 import "./aion.css";
@@ -19,19 +19,19 @@ import "./cycle.css";
 import "./fleet.css";
 import "./rollout.css";
 import { App } from "./view/App";
-import { otherPages } from "./view/otherPages";
+import { importOtherPages } from "./view/otherPages";
 
 /** The delay before preloading, which leaves time to render the first data. */
-const PRELOAD_DELAY = 1_000;
-const RETRY = 15_000;
+const PRELOAD_DELAY_MS = 1_000;
+const RETRY_DELAY_MS = 15_000;
 
 // Run this first, so that a sign-in code does not stay in the URL.
 watchSignInCodes();
 // Start fetching before the first render. Afterwards, preload the other pages, so that they still open after AION is upgraded.
-const unsubscribe = onPulse(() => {
-  if (currentPulse().phase === "asking") return;
+const unsubscribe = onSnapshot(() => {
+  if (currentSnapshot().phase === "asking") return;
   unsubscribe();
-  window.setTimeout(loadOtherPages, PRELOAD_DELAY);
+  window.setTimeout(preloadOtherPages, PRELOAD_DELAY_MS);
 });
 const page = document.getElementById("page");
 if (page) {
@@ -43,8 +43,8 @@ if (page) {
 }
 
 /** Preloads the other pages' code, retrying until it succeeds. Waits while the tab is hidden. */
-function loadOtherPages() {
-  const retry = () => window.setTimeout(loadOtherPages, RETRY);
+function preloadOtherPages() {
+  const retry = () => window.setTimeout(preloadOtherPages, RETRY_DELAY_MS);
   if (document.visibilityState === "hidden") retry();
-  else otherPages().catch(retry);
+  else importOtherPages().catch(retry);
 }

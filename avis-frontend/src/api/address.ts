@@ -4,10 +4,10 @@
  */
 export const shownWorker = () => new URLSearchParams(location.search).get("worker") || null;
 
-const WORKERS = "api/workers/";
+const WORKERS_PATH = "api/workers/";
 
-export const isWorkerPath = (path: string) => path.startsWith(WORKERS);
+export const isWorkerPath = (path: string) => path.startsWith(WORKERS_PATH);
 
 /** Returns the URL of a path such as `api/services` on a device. Requests about workers always go to the master. */
-export const addressOf = (path: string, device = shownWorker()) =>
-  device && !isWorkerPath(path) ? `${WORKERS}${encodeURIComponent(device)}/${path}` : path;
+export const deviceUrl = (path: string, device = shownWorker()) =>
+  device && !isWorkerPath(path) ? `${WORKERS_PATH}${encodeURIComponent(device)}/${path}` : path;

@@ -1,8 +1,8 @@
 import type { ShowAlarm, ShowCoverage } from "@aion/page";
-import { addressOf } from "./address";
-import { change, read, readKanban } from "./calls";
+import { deviceUrl } from "./address";
+import { sendChange, fetchJson, fetchExactJson } from "./calls";
 import type { RaisedAlarm } from "./pages";
-import { currentVisitor } from "./session";
+import { getCurrentUser } from "./session";
 import type * as Api from "./schemas";
 
 /** An alarm with its state. Older workers send only the fields of `RaisedAlarm`. */
@@ -25,31 +25,31 @@ export interface ListedAlarm extends RaisedAlarm {
 /** A tile or row of a dashboard, such as one machine's, whose next value is overdue. */
 export type SilentThing = Api.PagesSilentThing;
 
-const ALL_ALARMS = "api/board/alarms?all=true";
+const ALL_ALARMS_PATH = "api/board/alarms?all=true";
 
 /** Fetches the alarms that are raised, shelved, or cleared but unacknowledged. */
-export const listAlarms = async () => (await readKanban(ALL_ALARMS)) as ListedAlarm[];
+export const fetchAlarms = async () => (await fetchExactJson(ALL_ALARMS_PATH)) as ListedAlarm[];
 
 /** Fetches the alarms of all workers, and the names of the workers that responded. */
-export async function workerAlarms() {
+export async function fetchWorkerAlarms() {
   // The device `*` queries all devices. Skip the first response, which is the master's own.
-  const responses = ((await readKanban(addressOf(ALL_ALARMS, "*"))) as { device: string; status: number; body: ListedAlarm[] }[]).slice(1).filter(({ status }) => status === 200);
-  return { answered: responses.map(({ device }) => device), alarms: responses.flatMap(({ device, body }) => body.map((alarm) => ({ ...alarm, device }))) };
+  const responses = ((await fetchExactJson(deviceUrl(ALL_ALARMS_PATH, "*"))) as { device: string; status: number; body: ListedAlarm[] }[]).slice(1).filter(({ status }) => status === 200);
+  return { respondingWorkers: responses.map(({ device }) => device), alarms: responses.flatMap(({ device, body }) => body.map((alarm) => ({ ...alarm, device }))) };
 }
 
 /** Fetches which limits each rule is checking, optionally including the workers that respond. */
-export async function coverage(withWorkers: boolean) {
+export async function fetchCoverage(withWorkers: boolean) {
   const path = "api/board/coverage";
-  if (!withWorkers) return read<ShowCoverage[]>(path);
-  const responses = await read<{ device: string; status: number; body: ShowCoverage[] }[]>(addressOf(path, "*"));
+  if (!withWorkers) return fetchJson<ShowCoverage[]>(path);
+  const responses = await fetchJson<{ device: string; status: number; body: ShowCoverage[] }[]>(deviceUrl(path, "*"));
   return responses.flatMap(({ device, status, body }) => (status === 200 ? body.map((rule) => ({ ...rule, device })) : []));
 }
 
 /** Sends an operator's action on an alarm. `seen` acknowledges it, and `shelve` suppresses it for `shelving.duration`. */
 export const actOnAlarm = (action: "seen" | "shelve" | "unshelve" | "forget", { device, service, number, by, since }: ListedAlarm, shelving?: { duration: string; reason: string }) =>
-  change(addressOf(`api/board/alarms/${action}`, device), "POST", JSON.stringify({ service, number, by, since, user: currentVisitor()?.name ?? "", ...shelving }));
+  sendChange(deviceUrl(`api/board/alarms/${action}`, device), "POST", JSON.stringify({ service, number, by, since, user: getCurrentUser()?.name ?? "", ...shelving }));
 
-export const silentThings = () => read<SilentThing[]>("api/pages/silent");
+export const fetchSilentThings = () => fetchJson<SilentThing[]>("api/pages/silent");
 
 /** Removes a tile or row from the dashboards until it sends values again. */
-export const forgetThing = ({ field, name }: SilentThing) => change(`api/pages/forget?${new URLSearchParams({ field, name })}`, "POST");
+export const forgetThing = ({ field, name }: SilentThing) => sendChange(`api/pages/forget?${new URLSearchParams({ field, name })}`, "POST");

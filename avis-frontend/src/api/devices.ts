@@ -1,4 +1,4 @@
-import { change, nullIfNotFound, read } from "./calls";
+import { sendChange, nullIfNotFound, fetchJson } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -22,14 +22,14 @@ export type ListedDevice = Pick<Api.DeviceDeviceView, "name" | "addr">;
 const encode = encodeURIComponent;
 
 /** Fetches the traffic to all devices, or null if this AION is too old to report it. */
-export const traffic = () => read<Traffic[]>("api/transfers").catch(nullIfNotFound);
+export const fetchTraffic = () => fetchJson<Traffic[]>("api/transfers").catch(nullIfNotFound);
 
-export const trusted = () => read<TrustedDevice[]>("api/trust");
-export const listed = () => read<ListedDevice[]>("api/devices");
+export const fetchTrustedDevices = () => fetchJson<TrustedDevice[]>("api/trust");
+export const fetchListedDevices = () => fetchJson<ListedDevice[]>("api/devices");
 
-export const pause = (device: string, paused: boolean): Promise<unknown> =>
-  change(`api/transfers/${encode(device)}`, "PUT", JSON.stringify({ paused }));
-export const cancel = (device: string, kanban: string): Promise<unknown> => change(`api/transfers/${encode(device)}/${encode(kanban)}`, "DELETE");
+export const setPaused = (device: string, paused: boolean): Promise<unknown> =>
+  sendChange(`api/transfers/${encode(device)}`, "PUT", JSON.stringify({ paused }));
+export const cancelTransfer = (device: string, kanbanId: string): Promise<unknown> => sendChange(`api/transfers/${encode(device)}/${encode(kanbanId)}`, "DELETE");
 
 /**
  * Creates an invitation code.
@@ -37,14 +37,14 @@ export const cancel = (device: string, kanban: string): Promise<unknown> => chan
  * @param allow the microservices that the invited device may send to
  * @param address the address at which the other device reaches this one; if it is empty, AION chooses
  */
-export const invite = async (allow: readonly string[], address: string) =>
-  ((await (await change("api/trust/invitations", "POST", JSON.stringify({ allow, ...(address && { address }) }))).json()) as { code: string }).code;
+export const createInvitation = async (allow: readonly string[], address: string) =>
+  ((await (await sendChange("api/trust/invitations", "POST", JSON.stringify({ allow, ...(address && { address }) }))).json()) as { code: string }).code;
 
-export const join = async (code: string, allow: readonly string[]) =>
-  (await (await change("api/trust", "POST", JSON.stringify({ code, allow }))).json()) as TrustedDevice;
+export const joinDevice = async (code: string, allow: readonly string[]) =>
+  (await (await sendChange("api/trust", "POST", JSON.stringify({ code, allow }))).json()) as TrustedDevice;
 
 /** Replaces the list of microservices that a device may send to. */
-export const allow = (device: string, services: readonly string[]): Promise<unknown> =>
-  change(`api/trust/${encode(device)}`, "PUT", JSON.stringify({ allow: services, only: true }));
+export const setAllowedServices = (device: string, services: readonly string[]): Promise<unknown> =>
+  sendChange(`api/trust/${encode(device)}`, "PUT", JSON.stringify({ allow: services, only: true }));
 
-export const remove = (device: string): Promise<unknown> => change(`api/trust/${encode(device)}`, "DELETE");
+export const removeDevice = (device: string): Promise<unknown> => sendChange(`api/trust/${encode(device)}`, "DELETE");

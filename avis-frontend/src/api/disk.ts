@@ -1,4 +1,4 @@
-import { change, nullIfNotFound, read } from "./calls";
+import { sendChange, nullIfNotFound, fetchJson } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -18,23 +18,23 @@ export type SweepPlan = View<Api.SweepPlan, "faults" | "troubles" | "note", {
 export type SweepResult = Pick<Api.Swept, "at" | "cause" | "files" | "bytes" | "failed" | "troubles">;
 
 /** A long timeout, because scanning a million files takes minutes. */
-const SCAN_TIMEOUT = 600_000;
-const scanTimeout = () => AbortSignal.timeout(SCAN_TIMEOUT);
+const SCAN_TIMEOUT_MS = 600_000;
+const scanTimeout = () => AbortSignal.timeout(SCAN_TIMEOUT_MS);
 
 /** Fetches the disk usage, or null if the data-sweeper is too old to report it. */
-export const disks = () => read<Disks>("api/sweeps/disk").catch(nullIfNotFound);
+export const fetchDisks = () => fetchJson<Disks>("api/sweeps/disk").catch(nullIfNotFound);
 
 /** Fetches what a sweep would delete. This scans all files. */
-export const plan = () => read<SweepPlan>("api/sweeps/plan", { signal: scanTimeout() });
+export const fetchSweepPlan = () => fetchJson<SweepPlan>("api/sweeps/plan", { signal: scanTimeout() });
 
-export const sweeps = () => read<SweepResult[]>("api/sweeps");
+export const fetchSweeps = () => fetchJson<SweepResult[]>("api/sweeps");
 
 /** Fetches the paths that are protected from deletion. */
-export const keptPaths = () => read<string[]>("api/sweeps/kept");
+export const fetchProtectedPaths = () => fetchJson<string[]>("api/sweeps/kept");
 
-export const sweepNow = async () => (await (await change("api/sweeps", "POST", undefined, undefined, { signal: scanTimeout() })).json()) as SweepResult;
+export const sweepNow = async () => (await (await sendChange("api/sweeps", "POST", undefined, undefined, { signal: scanTimeout() })).json()) as SweepResult;
 
-const keptUrl = (path: string) => `api/sweeps/kept?path=${encodeURIComponent(path)}`;
+const protectedPathUrl = (path: string) => `api/sweeps/kept?path=${encodeURIComponent(path)}`;
 
-export const keep = (path: string): Promise<unknown> => change(keptUrl(path), "PUT");
-export const release = (path: string): Promise<unknown> => change(keptUrl(path), "DELETE");
+export const protectPath = (path: string): Promise<unknown> => sendChange(protectedPathUrl(path), "PUT");
+export const unprotectPath = (path: string): Promise<unknown> => sendChange(protectedPathUrl(path), "DELETE");

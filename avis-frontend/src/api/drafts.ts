@@ -1,6 +1,6 @@
-const KEY = "aion.drafts";
+const STORAGE_KEY = "aion.drafts";
 /** The key under which the drafts' owner is stored with them. No page has this name. */
-const OWNER = "signed in as";
+const OWNER_KEY = "signed in as";
 
 /** Unsaved input by page, which survives navigation to other pages. */
 const drafts = new Map<string, unknown>(restoreDrafts());
@@ -15,14 +15,14 @@ export function storeDraft(page: string, draft: unknown) {
 
 /** Discards the drafts if a different user has signed in. A sign-in with a code counts as the user with the empty name. */
 export function setDraftOwner(name: string) {
-  if (drafts.has(OWNER) && drafts.get(OWNER) !== name) drafts.clear();
-  drafts.set(OWNER, name);
+  if (drafts.has(OWNER_KEY) && drafts.get(OWNER_KEY) !== name) drafts.clear();
+  drafts.set(OWNER_KEY, name);
 }
 
 /** Saves the drafts in this tab's session storage, so that they survive the next page load. */
 export function persistDrafts() {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify([...drafts]));
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify([...drafts]));
   } catch {
     // Storage is disabled or full, so the drafts are lost with this page.
   }
@@ -31,8 +31,8 @@ export function persistDrafts() {
 /** Reads and removes the drafts that `persistDrafts` saved before this page load. */
 function restoreDrafts(): [string, unknown][] {
   try {
-    const json = sessionStorage.getItem(KEY);
-    sessionStorage.removeItem(KEY);
+    const json = sessionStorage.getItem(STORAGE_KEY);
+    sessionStorage.removeItem(STORAGE_KEY);
     return json ? (JSON.parse(json) as [string, unknown][]) : [];
   } catch {
     return [];

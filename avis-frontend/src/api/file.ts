@@ -1,9 +1,9 @@
-import { call, RequestError, change, nullIfNotFound, read } from "./calls";
+import { sendRequest, RequestError, sendChange, nullIfNotFound, fetchJson } from "./calls";
 import { authHeaders } from "./session";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
-const YAML = "application/yaml";
+const YAML_TYPE = "application/yaml";
 
 export interface StoredFile {
   text: string;
@@ -46,21 +46,21 @@ const withCredentials = (): RequestInit => ({ headers: authHeaders() });
 const textOf = async (response: Response) => new TextDecoder("utf-8", { ignoreBOM: true }).decode(await response.arrayBuffer());
 
 /** Fetches the file as it is on disk, even with errors. Read-only users get the last valid file, with masked secrets. */
-export async function storedFile(): Promise<StoredFile> {
-  const response = await call("api/file?written=true", withCredentials());
+export async function fetchStoredFile(): Promise<StoredFile> {
+  const response = await sendRequest("api/file?written=true", withCredentials());
   return { text: await textOf(response), version: response.headers.get("etag") };
 }
 
 /** Fetches the errors and warnings of the file on disk. */
-export const storedFaults = () => read<FileFault[]>("api/file/faults");
+export const fetchStoredFaults = () => fetchJson<FileFault[]>("api/file/faults");
 
 /** Treats a 422 response, which lists the file's errors, as a normal result. */
 async function differenceOf(request: Promise<Response>): Promise<Difference> {
   try {
     return (await (await request).json()) as Difference;
-  } catch (failure) {
-    if (failure instanceof RequestError && failure.status === 422) return failure.answer as Difference;
-    throw failure;
+  } catch (error) {
+    if (error instanceof RequestError && error.status === 422) return error.responseBody as Difference;
+    throw error;
   }
 }
 
@@ -68,21 +68,21 @@ async function differenceOf(request: Promise<Response>): Promise<Difference> {
  * Returns the query string that marks a rollback. In a rollback, workers also return to the program versions of the earlier revision.
  * Otherwise they get the current versions.
  */
-const query = (rollback: boolean) => (rollback ? "?rollback=true" : "");
+const rollbackQuery = (isRollback: boolean) => (isRollback ? "?rollback=true" : "");
 
-export const compare = (text: string, rollback = false) => differenceOf(change(`api/file/diff${query(rollback)}`, "POST", text, YAML));
+export const compareFile = (text: string, isRollback = false) => differenceOf(sendChange(`api/file/diff${rollbackQuery(isRollback)}`, "POST", text, YAML_TYPE));
 
 /** Returns whether saving failed because somebody else has changed the file. */
-export const isEditConflict = (failure: unknown) => failure instanceof RequestError && failure.status === 412;
+export const isEditConflict = (error: unknown) => error instanceof RequestError && error.status === 412;
 
 /** Applies the text, provided that the stored file still has this version. */
-export const apply = (text: string, version: string, rollback = false) =>
-  differenceOf(change(`api/file${query(rollback)}`, "PUT", text, YAML, { headers: { "If-Match": version } }));
+export const applyFile = (text: string, version: string, isRollback = false) =>
+  differenceOf(sendChange(`api/file${rollbackQuery(isRollback)}`, "PUT", text, YAML_TYPE, { headers: { "If-Match": version } }));
 
 /** Fetches the revisions, newest first. The first is the one in effect. */
-export const revisions = () => read<Revision[]>("api/file/revisions");
+export const fetchRevisions = () => fetchJson<Revision[]>("api/file/revisions");
 
-export const revision = async (id: string) => textOf(await call(`api/file/revisions/${encodeURIComponent(id)}`, withCredentials()));
+export const fetchRevision = async (id: string) => textOf(await sendRequest(`api/file/revisions/${encodeURIComponent(id)}`, withCredentials()));
 
 /** Fetches a revision's changes, or null if its predecessor has been deleted. */
-export const revisionChanges = (id: string) => read<FileChange[]>(`api/file/revisions/${encodeURIComponent(id)}/changes`).catch(nullIfNotFound);
+export const fetchRevisionChanges = (id: string) => fetchJson<FileChange[]>(`api/file/revisions/${encodeURIComponent(id)}/changes`).catch(nullIfNotFound);

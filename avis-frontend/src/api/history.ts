@@ -1,4 +1,4 @@
-import { read } from "./calls";
+import { fetchJson } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -10,4 +10,4 @@ export type LastDay = View<Api.LastDay, "from" | "periodSeconds" | "watched", {
 }>;
 
 /** Fetches the last day's traffic of one service, or of all services by default. */
-export const lastDay = (service = "") => read<LastDay>(`api/board/history?service=${encodeURIComponent(service)}`);
+export const fetchLastDay = (service = "") => fetchJson<LastDay>(`api/board/history?service=${encodeURIComponent(service)}`);

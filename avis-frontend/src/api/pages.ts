@@ -1,19 +1,19 @@
 import type { AlarmHistory, Curve, MachineName, MachineTags, Trend, TrendQuestion } from "@aion/page";
-import { fieldOf, queryOf } from "../model/trend";
+import { fieldOf, toQueryString } from "../model/trend";
 import { setTimeZone } from "../words/plantTime";
-import { read, readKanban } from "./calls";
+import { fetchJson, fetchExactJson } from "./calls";
 import type * as Api from "./schemas";
 
 /** An alarm that a rule has raised and not cleared. */
 export type RaisedAlarm = Pick<Api.AlarmAlarm, "service" | "text" | "since" | "by">;
 
-export const alarms = () => read<RaisedAlarm[]>("api/board/alarms");
+export const fetchRaisedAlarms = () => fetchJson<RaisedAlarm[]>("api/board/alarms");
 
 /** Fetches the plant's pages, machines and time zone. Also makes the page show all times in that zone. */
-export async function plant() {
-  const found = await read<Api.PagesPlant>("api/pages/plant");
-  setTimeZone(found.timeZone);
-  return found;
+export async function fetchPlant() {
+  const plant = await fetchJson<Api.PagesPlant>("api/pages/plant");
+  setTimeZone(plant.timeZone);
+  return plant;
 }
 
 /**
@@ -23,27 +23,27 @@ export async function plant() {
  * longest time between two readings, in milliseconds.
  */
 async function fetchTagFacts({ service, thing }: MachineName) {
-  const { hold, limits, units } = await read<Api.TagTagFacts>(`api/board/tags/${encodeURIComponent(service)}?${queryOf({ machine: thing || service })}`);
-  const of = (tag: string) => {
+  const { hold, limits, units } = await fetchJson<Api.TagTagFacts>(`api/board/tags/${encodeURIComponent(service)}?${toQueryString({ machine: thing || service })}`);
+  const settingsOf = (tag: string) => {
     const field = fieldOf(tag);
     return { limits: limits.filter((limit) => limit.field === field), unit: (Object.hasOwn(units, field) && units[field]) || "" };
   };
-  return { hold, of };
+  return { hold, settingsOf };
 }
 
 /** The requests of the trend views. Values come from the kanban log; limits and alarms come from all rules. */
 export const trendCalls = {
   async trend(question: TrendQuestion): Promise<Trend> {
-    const { hold, of } = await fetchTagFacts(question);
-    return { ...(await read<Trend>(`api/kanban/trend?${queryOf({ ...question, hold })}`)), ...of(question.field) };
+    const { hold, settingsOf } = await fetchTagFacts(question);
+    return { ...(await fetchJson<Trend>(`api/kanban/trend?${toQueryString({ ...question, hold })}`)), ...settingsOf(question.field) };
   },
   async tags(machine: MachineName): Promise<MachineTags> {
-    const [{ of }, found] = await Promise.all([fetchTagFacts(machine), readKanban(`api/kanban/tags?${queryOf(machine)}`) as Promise<MachineTags>]);
-    return { ...found, tags: found.tags.map((tag) => ({ ...tag, ...of(tag.field) })) };
+    const [{ settingsOf }, machineTags] = await Promise.all([fetchTagFacts(machine), fetchExactJson(`api/kanban/tags?${toQueryString(machine)}`) as Promise<MachineTags>]);
+    return { ...machineTags, tags: machineTags.tags.map((tag) => ({ ...tag, ...settingsOf(tag.field) })) };
   },
-  alarms: (question = {}) => read<AlarmHistory>(`api/pages/alarms?${queryOf(question)}`),
+  alarms: (question = {}) => fetchJson<AlarmHistory>(`api/pages/alarms?${toQueryString(question)}`),
 };
 
 /** Fetches a field's history. Fails with 404 unless a page shows the field as a `curve`. */
-export const curve = (service: string, field: string, span: number) =>
-  read<Curve>(`api/curve?${new URLSearchParams({ service, field, span: `${span}` })}`);
+export const fetchCurve = (service: string, field: string, spanMs: number) =>
+  fetchJson<Curve>(`api/curve?${new URLSearchParams({ service, field, span: `${spanMs}` })}`);

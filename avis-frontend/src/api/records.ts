@@ -2,8 +2,8 @@ import type * as Api from "./schemas";
 import type { View } from "./view";
 
 /**
- * The response types of AION's API, reduced to the fields that the page reads. The Java records document the fields. `View<T, Keys, Own>`
- * takes the fields `Keys` from the generated type `T` unchanged, and gives the fields in `Own` more precise types.
+ * The response types of AION's API, reduced to the fields that the page reads. The Java records document the fields. `View<T, Keys,
+ * Overrides>` takes the fields `Keys` from the generated type `T` unchanged, and gives the fields in `Overrides` more precise types.
  */
 
 export type Instance = View<Api.InstanceView, "number" | "copy" | "reason" | "since" | "restarts" | "failures" | "nextTry" | "waiting", {
@@ -64,26 +64,26 @@ export type LogLag = Pick<Api.LogLag, "behind" | "seconds">;
 /**
  * A page of search results from the kanban log. `next` is the cursor for older results, and `reached` the time back to which AION searched.
  */
-export type FoundKanban = View<Api.KanbanViewPage, "next" | "reached", {
+export type KanbanResults = View<Api.KanbanViewPage, "next" | "reached", {
   kanban: LoggedKanban[];
   /** The send time of the oldest kanban in the log. Older workers omit it. */
   oldest?: string | null;
 }>;
 
 /** A line that a microservice has written. */
-export type WrittenLine = View<Api.LineView, "id" | "at" | "service" | "number" | "stream" | "text", {
+export type LogLine = View<Api.LineView, "id" | "at" | "service" | "number" | "stream" | "text", {
   /** Empty if the line has no level. */
   level: "error" | "warning" | "info" | "debug" | "";
 }>;
 
 /** A page of search results from the log lines, newest first. */
-export type FoundLines = View<Api.LineViewPage, "next" | "reached", {
-  lines: WrittenLine[];
+export type LineResults = View<Api.LineViewPage, "next" | "reached", {
+  lines: LogLine[];
 }>;
 
 /** A section of one service's log, oldest first, with the tokens for the adjacent sections. */
 export type LogSection = View<Api.LineViewAround, "older" | "newer", {
-  lines: WrittenLine[];
+  lines: LogLine[];
 }>;
 
 /** A service that has stored log lines. */
@@ -92,14 +92,14 @@ export type LogWriter = Pick<Api.LineViewShare, "service" | "lines" | "oldest" |
 /** A pick: a group of similar, important log lines. */
 export type LogPick = View<Api.PickView, "id" | "group" | "service" | "number" | "numbers" | "count" | "first" | "last" | "pattern" | "text" | "counts" | "acknowledged" | "muted" | "mutedUntil" | "merged", {
   severity: "error" | "warning" | "notice";
-  reason: Reason;
+  reason: PickReason;
   context: { id: string; time: string; text: string; marked: boolean }[];
   /** Set if a user created this group by splitting another at the word `position` of its pattern. Otherwise null. */
   split: { group: string; pattern: string; position: number } | null;
 }>;
 
 /** The reason why AION picked a group of log lines. */
-export type Reason = View<Api.PickViewWhy, "code", {
+export type PickReason = View<Api.PickViewWhy, "code", {
   values: { times?: number; code?: number | null; since?: string; factor?: number; rule?: string; text?: string; onTime?: number; goal?: number; cause?: string };
 }>;
 

@@ -1,5 +1,5 @@
-import type { Figure, RolloutStepName, RolloutStepState } from "../model/kinds";
-import { change, read } from "./calls";
+import type { RolloutMetric, RolloutStepName, RolloutStepState } from "../model/kinds";
+import { sendChange, fetchJson } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -10,7 +10,7 @@ export type RolloutStep = View<Api.RolloutViewStepView, "size" | "devices" | "no
 
 /** One metric of a microservice: on the changed devices now, on them before the change, and on the other devices. Null means unknown. */
 export type Evidence = View<Api.Evidence, "microservice" | "devices" | "worse" | "now" | "before" | "others" | "text" | "reason", {
-  figure: Figure;
+  figure: RolloutMetric;
 }>;
 
 /** The latest roll-out. `RolloutView` in the service broker documents the fields. */
@@ -22,7 +22,7 @@ export type Rollout = View<Api.RolloutView, "summary" | "revision" | "startedAt"
   trial?: string;
 }>;
 
-export const rollout = () => read<Rollout>("api/rollout");
+export const fetchRollout = () => fetchJson<Rollout>("api/rollout");
 
 /** Controls the roll-out. `resume` also restarts a reverted one. */
-export const controlRollout = (action: "pause" | "resume" | "undo" | "promote"): Promise<unknown> => change(`api/rollout/${action}`, "POST");
+export const controlRollout = (action: "pause" | "resume" | "undo" | "promote"): Promise<unknown> => sendChange(`api/rollout/${action}`, "POST");

@@ -40,7 +40,7 @@ it("keeps what was typed on the way to a provider, and stores it no longer than 
   const before = await load();
   before.drafts.storeDraft("rules", { text: "mine", known: "" });
   expect(tab.stored.size).toBe(0);
-  before.session.signInAt("works");
+  before.session.signInWithProvider("works");
   const after = await load();
   expect(after.drafts.getDraft("rules")).toEqual({ text: "mine", known: "" });
   expect([...tab.stored.keys()]).toEqual(["aion.back"]);
@@ -51,7 +51,7 @@ it("forgets what was typed when somebody else signs in, and not before", async (
   const signIn = (name: string, role: string) => {
     const who = { here: false, name, role, csrf: "", obstacle: "", providers: [] };
     vi.stubGlobal("fetch", () => Promise.resolve(Response.json(who)));
-    return session.refreshVisitor();
+    return session.refreshUser();
   };
   await signIn("anna", "operator");
   drafts.storeDraft("send a", "hers");

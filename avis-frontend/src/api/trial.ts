@@ -1,5 +1,5 @@
 import type { UntriedReason } from "../model/kinds";
-import { change } from "./calls";
+import { sendChange } from "./calls";
 
 /** Outputs of a dry run that differ in the same way. `Findings` in aionctl documents the fields in this file. */
 export interface TrialDifference {
@@ -12,7 +12,7 @@ export interface TrialDifference {
 }
 
 /** One period of the timeline, with the numbers of unchanged (`same`), missing (`gone`) and new (`added`) outputs. */
-export interface TrialMark {
+export interface TrialPeriod {
   first: string;
   last: string;
   same: number;
@@ -30,7 +30,7 @@ export interface TriedService {
   notCompared: number;
   tookMicros: number;
   wouldTakeMicros: number;
-  timeline: TrialMark[];
+  timeline: TrialPeriod[];
 }
 
 export interface TrialResult {
@@ -64,17 +64,17 @@ export type TrialEvent = { percent: number; kanban: number } | { result: TrialRe
 export async function runTrial({ text, since, device, run }: TrialRequest, signal: AbortSignal, onEvent: (event: TrialEvent) => void) {
   const query = new URLSearchParams([["since", since], ["device", device], ...run.map((name) => ["run", name])]);
   const connection = new AbortController();
-  const response = await change(`api/file/trial?${query}`, "POST", text, "application/yaml", { signal: connection.signal });
+  const response = await sendChange(`api/file/trial?${query}`, "POST", text, "application/yaml", { signal: connection.signal });
   // Abort only after the response has started. After an earlier abort, Chromium may keep the connection, and the run would continue.
   if (signal.aborted) connection.abort();
   signal.addEventListener("abort", () => connection.abort());
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = "";
+  let partialLine = "";
   // A broken connection ends the run without a result.
-  const next = () => reader?.read().catch(() => undefined);
-  for (let chunk = await next(); chunk && !chunk.done; chunk = await next()) {
-    const lines = (rest + chunk.value).split("\n");
-    rest = lines.pop() ?? "";
+  const readChunk = () => reader?.read().catch(() => undefined);
+  for (let chunk = await readChunk(); chunk && !chunk.done; chunk = await readChunk()) {
+    const lines = (partialLine + chunk.value).split("\n");
+    partialLine = lines.pop() ?? "";
     for (const line of lines) if (line) onEvent(JSON.parse(line) as TrialEvent);
   }
 }

@@ -1,10 +1,10 @@
-import { change, read, readKanban } from "./calls";
+import { sendChange, fetchJson, fetchExactJson } from "./calls";
 import type { LoggedKanban } from "./records";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
 /** The kanban that are queued for a microservice, as reconstructed from the log. */
-export type Waiting = View<Api.WaitingSearchWaitingKanban, "behind" | "missing" | "workMs" | "arrivalsPerMinute", {
+export type QueueContents = View<Api.WaitingSearchWaitingKanban, "behind" | "missing" | "workMs" | "arrivalsPerMinute", {
   /** Oldest first. `since` is when a kanban entered the queue. */
   kanban: { kanban: LoggedKanban; since: string }[];
   /** Whether the first entry is known to be the head of the queue. Older workers omit it. */
@@ -13,7 +13,7 @@ export type Waiting = View<Api.WaitingSearchWaitingKanban, "behind" | "missing" 
 
 const encode = encodeURIComponent;
 
-export const waiting = async (service: string, query: string) => (await readKanban(`api/kanban/waiting/${encode(service)}?${query}`)) as Waiting;
+export const fetchQueueContents = async (service: string, query: string) => (await fetchExactJson(`api/kanban/waiting/${encode(service)}?${query}`)) as QueueContents;
 
 interface EmptyingStatus {
   running: boolean;
@@ -22,15 +22,15 @@ interface EmptyingStatus {
   trouble: string;
 }
 
-const POLL_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 /** Sets aside or deletes all queued kanban, and resolves when AION has finished. */
-export async function emptyQueue(service: string, how: "set-aside" | "drop"): Promise<EmptyingStatus> {
+export async function emptyQueue(service: string, action: "set-aside" | "drop"): Promise<EmptyingStatus> {
   const path = `api/services/${encode(service)}/waiting`;
-  await change(`${path}/${how}`, "POST");
+  await sendChange(`${path}/${action}`, "POST");
   for (;;) {
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-    const state = await read<EmptyingStatus>(`${path}/emptying`);
-    if (!state.running) return state;
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+    const status = await fetchJson<EmptyingStatus>(`${path}/emptying`);
+    if (!status.running) return status;
   }
 }

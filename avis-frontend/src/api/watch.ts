@@ -1,39 +1,39 @@
-import { addressOf, shownWorker } from "./address";
+import { deviceUrl, shownWorker } from "./address";
 import type { Traffic } from "./devices";
-import type { Board, WrittenLine } from "./records";
+import type { Board, LogLine } from "./records";
 
 /** Returns the exponential retry delay, which keeps many open pages from overloading AION while it starts. */
-export const retryDelay = (failures: number) => Math.min(MAX_RETRY_MS, 1_000 * 2 ** Math.max(0, failures - 1));
+export const retryDelayMs = (failures: number) => Math.min(MAX_RETRY_MS, 1_000 * 2 ** Math.max(0, failures - 1));
 const MAX_RETRY_MS = 15_000;
 
-interface Stream {
-  address: string;
-  event: string;
+interface StreamOptions {
+  url: string;
+  eventName: string;
   /** Receives the data of each server-sent event with the name `eventName`. */
-  heard: (data: string) => void;
+  onData: (data: string) => void;
   /** The time without events after which the connection counts as dead. 0 disables the timeout. */
-  silence: number;
+  idleTimeoutMs: number;
   /** Fetches the data once. This is the fallback if streaming fails, for example at AION's limit for subscribers. */
-  ask: () => Promise<void>;
-  /** Whether to call `ask` when the stream opens, because the stream has only later events. */
-  asksFirst?: boolean;
+  fetchOnce: () => Promise<void>;
+  /** Whether to call `fetchOnce` when the stream opens, because the stream has only later events. */
+  fetchesOnOpen?: boolean;
   /** Called when the connection is lost. It is retried automatically. */
-  lost: () => void;
+  onDisconnect: () => void;
 }
 
-const POLL_MS = 2_000;
+const POLL_INTERVAL_MS = 2_000;
 
 /** Polls until the returned function is called. */
-function poll(ask: () => Promise<void>, lost: () => void): () => void {
+function poll(fetchOnce: () => Promise<void>, onDisconnect: () => void): () => void {
   let timer = 0;
   let stopped = false;
   const tick = async () => {
     try {
-      await ask();
+      await fetchOnce();
     } catch {
-      if (!stopped) lost();
+      if (!stopped) onDisconnect();
     }
-    if (!stopped) timer = window.setTimeout(() => void tick(), POLL_MS);
+    if (!stopped) timer = window.setTimeout(() => void tick(), POLL_INTERVAL_MS);
   };
   void tick();
   return () => {
@@ -42,75 +42,75 @@ function poll(ask: () => Promise<void>, lost: () => void): () => void {
   };
 }
 
-let windows: BroadcastChannel | undefined;
+let sharedChannel: BroadcastChannel | undefined;
 
 /**
  * Subscribes until the returned function is called. A browser allows only six connections per host across all its windows, so only the most
  * recently opened or focused window streams. The others poll.
  */
-function subscribe(options: Stream): () => void {
+function subscribe(options: StreamOptions): () => void {
   // The link between master and worker carries no streams.
-  if (shownWorker()) return poll(options.ask, options.lost);
-  const others = (windows ??= new BroadcastChannel("aion.stream"));
+  if (shownWorker()) return poll(options.fetchOnce, options.onDisconnect);
+  const channel = (sharedChannel ??= new BroadcastChannel("aion.stream"));
   let stop = () => {};
-  let streaming = false;
+  let isStreaming = false;
   const setStreaming = (enabled: boolean) => {
-    if (enabled === streaming) return;
-    streaming = enabled;
+    if (enabled === isStreaming) return;
+    isStreaming = enabled;
     stop();
-    if (enabled) others.postMessage("taken");
-    stop = enabled ? stream(options) : poll(options.ask, options.lost);
+    if (enabled) channel.postMessage("taken");
+    stop = enabled ? openStream(options) : poll(options.fetchOnce, options.onDisconnect);
   };
   const [acquire, release] = [() => setStreaming(true), () => setStreaming(false)];
-  others.addEventListener("message", release);
+  channel.addEventListener("message", release);
   window.addEventListener("focus", acquire);
   acquire();
   return () => {
-    others.removeEventListener("message", release);
+    channel.removeEventListener("message", release);
     window.removeEventListener("focus", acquire);
     stop();
   };
 }
 
 /** Follows server-sent events until the returned function is called. */
-function stream({ address, event, heard, silence, ask, asksFirst, lost }: Stream): () => void {
+function openStream({ url, eventName, onData, idleTimeoutMs, fetchOnce, fetchesOnOpen, onDisconnect }: StreamOptions): () => void {
   let source: EventSource | undefined;
   let timer = 0;
   let failures = 0;
   let stopped = false;
 
-  const wait = (milliseconds: number, next: () => void) => {
+  const schedule = (delayMs: number, action: () => void) => {
     window.clearTimeout(timer);
-    timer = window.setTimeout(next, milliseconds);
+    timer = window.setTimeout(action, delayMs);
   };
   const connect = () => {
-    const current = (source = new EventSource(address));
-    const resetTimeout = () => (silence > 0 ? wait(silence, recover) : window.clearTimeout(timer));
-    current.addEventListener(event, ({ data }: MessageEvent<string>) => {
+    const connection = (source = new EventSource(url));
+    const resetTimeout = () => (idleTimeoutMs > 0 ? schedule(idleTimeoutMs, recover) : window.clearTimeout(timer));
+    connection.addEventListener(eventName, ({ data }: MessageEvent<string>) => {
       resetTimeout();
       failures = 0;
-      heard(data);
+      onData(data);
     });
-    current.onopen = () => {
+    connection.onopen = () => {
       resetTimeout();
-      if (asksFirst) ask().catch(() => current === source && recover());
+      if (fetchesOnOpen) fetchOnce().catch(() => connection === source && recover());
     };
-    current.onerror = recover;
-    wait(silence || TIMEOUT_MS, recover);
+    connection.onerror = recover;
+    schedule(idleTimeoutMs || TIMEOUT_MS, recover);
   };
   // Closes the stream, fetches the data once, and reconnects after a delay. Calls `onDisconnect` only if that fetch fails too.
   const recover = () => {
     source?.close();
     source = undefined;
     window.clearTimeout(timer);
-    ask()
+    fetchOnce()
       .then(() => (failures = 0))
       .catch(() => {
         failures++;
-        if (!stopped) lost();
+        if (!stopped) onDisconnect();
       })
       .finally(() => {
-        if (!stopped) wait(retryDelay(failures), connect);
+        if (!stopped) schedule(retryDelayMs(failures), connect);
       });
   };
 
@@ -125,23 +125,23 @@ function stream({ address, event, heard, silence, ask, asksFirst, lost }: Stream
 const TIMEOUT_MS = 8_000;
 
 async function fetchBoard(): Promise<string> {
-  const response = await fetch(addressOf("api/board"), { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
+  const response = await fetch(deviceUrl("api/board"), { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
   if (!response.ok) throw new Error(response.statusText);
   return response.text();
 }
 
 interface BoardListener {
-  heard: (board: Board) => void;
-  lost: () => void;
+  onData: (board: Board) => void;
+  onDisconnect: () => void;
 }
 
 /** Polls the board (the live status), without holding a connection open. */
-export function pollBoard({ heard, lost }: BoardListener): () => void {
+export function pollBoard({ onData, onDisconnect }: BoardListener): () => void {
   let stopped = false;
   const stop = poll(async () => {
     const board = JSON.parse(await fetchBoard()) as Board;
-    if (!stopped) heard(board);
-  }, lost);
+    if (!stopped) onData(board);
+  }, onDisconnect);
   return () => {
     stopped = true;
     stop();
@@ -149,19 +149,19 @@ export function pollBoard({ heard, lost }: BoardListener): () => void {
 }
 
 /** Subscribes to the board, which arrives twice a second. */
-export function watchBoard({ heard, lost }: BoardListener): () => void {
+export function watchBoard({ onData, onDisconnect }: BoardListener): () => void {
   let stopped = false;
-  const deliver = (text: string) => heard(JSON.parse(text) as Board);
+  const deliver = (text: string) => onData(JSON.parse(text) as Board);
   const stop = subscribe({
-    address: "api/board/events",
-    event: "message",
-    heard: deliver,
-    silence: TIMEOUT_MS,
-    ask: async () => {
+    url: "api/board/events",
+    eventName: "message",
+    onData: deliver,
+    idleTimeoutMs: TIMEOUT_MS,
+    fetchOnce: async () => {
       const text = await fetchBoard();
       if (!stopped) deliver(text);
     },
-    lost,
+    onDisconnect,
   });
   return () => {
     stopped = true;
@@ -171,37 +171,37 @@ export function watchBoard({ heard, lost }: BoardListener): () => void {
 
 interface LineListener {
   /** Receives new lines. `skippedCount` is the number of preceding lines that were skipped because they came too fast. */
-  heard: (lines: WrittenLine[], left: number) => void;
+  onData: (lines: LogLine[], skippedCount: number) => void;
   /** Fetches the latest lines: initially, and to fill the gap after a lost connection. */
-  ask: () => Promise<void>;
-  lost: () => void;
+  fetchOnce: () => Promise<void>;
+  onDisconnect: () => void;
 }
 
 /** Subscribes to the new log lines that match a query. */
-export const watchLines = (query: string, { heard, ask, lost }: LineListener): (() => void) =>
+export const watchLines = (query: string, { onData, fetchOnce, onDisconnect }: LineListener): (() => void) =>
   subscribe({
-    address: `api/logs/events${query && `?${query}`}`,
-    event: "lines",
-    heard: (data) => {
-      const { lines, left } = JSON.parse(data) as { lines: WrittenLine[]; left?: number };
-      heard(lines, left ?? 0);
+    url: `api/logs/events${query && `?${query}`}`,
+    eventName: "lines",
+    onData: (data) => {
+      const { lines, left } = JSON.parse(data) as { lines: LogLine[]; left?: number };
+      onData(lines, left ?? 0);
     },
-    silence: 0,
-    ask,
-    asksFirst: true,
-    lost,
+    idleTimeoutMs: 0,
+    fetchOnce,
+    fetchesOnOpen: true,
+    onDisconnect,
   });
 
 /** Calls `onChange` whenever the list of picks (important log lines) changes. `fetchOnce` fetches the list, as in `StreamOptions`. */
-export const watchPicks = (ask: () => Promise<void>, changed: () => void): (() => void) =>
-  subscribe({ address: "api/picks/events", event: "picks", heard: changed, silence: 0, ask, asksFirst: true, lost: () => {} });
+export const watchPicks = (fetchOnce: () => Promise<void>, onChange: () => void): (() => void) =>
+  subscribe({ url: "api/picks/events", eventName: "picks", onData: onChange, idleTimeoutMs: 0, fetchOnce, fetchesOnOpen: true, onDisconnect: () => {} });
 
 interface TrafficListener {
-  heard: (traffic: Traffic[]) => void;
-  ask: () => Promise<void>;
-  lost: () => void;
+  onData: (traffic: Traffic[]) => void;
+  fetchOnce: () => Promise<void>;
+  onDisconnect: () => void;
 }
 
 /** Subscribes to the traffic between this device and others. */
-export const watchTraffic = ({ heard, ask, lost }: TrafficListener): (() => void) =>
-  subscribe({ address: "api/transfers/events", event: "message", heard: (data) => heard(JSON.parse(data) as Traffic[]), silence: 0, ask, lost });
+export const watchTraffic = ({ onData, fetchOnce, onDisconnect }: TrafficListener): (() => void) =>
+  subscribe({ url: "api/transfers/events", eventName: "message", onData: (data) => onData(JSON.parse(data) as Traffic[]), idleTimeoutMs: 0, fetchOnce, onDisconnect });

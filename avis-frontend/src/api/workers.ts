@@ -1,4 +1,4 @@
-import { nullIfNotFound, read, readKanban } from "./calls";
+import { nullIfNotFound, fetchJson, fetchExactJson } from "./calls";
 import type { Parked, Service, Trace } from "./records";
 import type * as Api from "./schemas";
 import type { View } from "./view";
@@ -10,7 +10,7 @@ export type WorkerStatus = View<Api.WorkerStatus, "name" | "state" | "why" | "ag
   health: WorkerHealth | null;
 }>;
 
-export const workers = () => read<WorkerStatus[]>("api/workers");
+export const fetchWorkers = () => fetchJson<WorkerStatus[]>("api/workers");
 
 /** A flow across the master and all workers. Each hop and each dead letter names its device. */
 export interface FleetTrace extends Trace {
@@ -20,11 +20,11 @@ export interface FleetTrace extends Trace {
 }
 
 /** Fetches a flow from all devices, or null if none has any of its kanban yet. */
-export const fleetTrace = async (flow: string) => (await readKanban(`api/workers/trace/${encodeURIComponent(flow)}`).catch(nullIfNotFound)) as FleetTrace | null;
+export const fetchFleetTrace = async (flow: string) => (await fetchExactJson(`api/workers/trace/${encodeURIComponent(flow)}`).catch(nullIfNotFound)) as FleetTrace | null;
 
 export type DeviceServices = View<Api.DeviceCallsDeviceAnswer, "device" | "status", {
   body: Service[] | null;
 }>;
 
 /** Fetches the microservices of the master, followed by those of each worker. */
-export const fleetServices = () => read<DeviceServices[]>("api/workers/*/api/services");
+export const fetchFleetServices = () => fetchJson<DeviceServices[]>("api/workers/*/api/services");

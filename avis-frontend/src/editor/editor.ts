@@ -9,18 +9,18 @@ import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } f
 import type { FileFault } from "../api/file";
 import { completion } from "./completion";
 import { faultLines, setFaults } from "./faults";
-import { editorTheme } from "./look";
+import { editorTheme } from "./theme";
 
 export interface EditorSettings {
   label: string;
   text: string;
   /** Called after each edit. Null makes the editor read-only. */
-  change: ((text: string) => void) | null;
+  onChange: ((text: string) => void) | null;
   /** Called on Ctrl+Enter. */
-  submit: () => void;
+  onSubmit: () => void;
   /** Translations of CodeMirror's own texts. */
   phrases: Record<string, string>;
-  wraps: boolean;
+  wrapsLines: boolean;
 }
 
 /** A text to compare with. If `buttons` is set, each difference gets buttons to keep this version or take the other. */
@@ -30,7 +30,7 @@ export interface ComparedText {
 }
 
 /** Handles Esc: closes the completion list, or else leaves the editor. Tab indents, so keyboard users would otherwise be trapped. */
-function leave(view: EditorView): boolean {
+function handleEscape(view: EditorView): boolean {
   if (completionStatus(view.state) === "active") return closeCompletion(view);
   view.contentDOM.blur();
   return true;
@@ -52,13 +52,13 @@ function diffExtension({ text, buttons }: ComparedText) {
 export class Editor {
   private readonly view: EditorView;
   /** Holds the diff extension while another text is being compared. */
-  private readonly other = new Compartment();
+  private readonly diffCompartment = new Compartment();
   // The last text exchanged with the caller. It keeps `setText` and `onChange` from triggering each other.
-  private given: string;
+  private syncedText: string;
 
-  constructor(host: HTMLElement, { label, text, change, submit, phrases, wraps }: EditorSettings) {
+  constructor(host: HTMLElement, { label, text, onChange, onSubmit, phrases, wrapsLines }: EditorSettings) {
     const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-    this.given = text;
+    this.syncedText = text;
     const state = EditorState.create({
       doc: text,
       extensions: [
@@ -66,8 +66,8 @@ export class Editor {
         // Without a tabindex, accessibility checkers report the editable area as unreachable by keyboard.
         EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
         keymap.of([
-          { key: "Mod-Enter", run: () => (submit(), true) },
-          { key: "Escape", run: leave },
+          { key: "Mod-Enter", run: () => (onSubmit(), true) },
+          { key: "Escape", run: handleEscape },
           indentWithTab,
           ...searchKeymap,
           ...defaultKeymap,
@@ -82,15 +82,15 @@ export class Editor {
         yaml(),
         editorTheme,
         faultLines,
-        wraps ? EditorView.lineWrapping : [],
-        change ? completion : [EditorState.readOnly.of(true)],
-        this.other.of([]),
+        wrapsLines ? EditorView.lineWrapping : [],
+        onChange ? completion : [EditorState.readOnly.of(true)],
+        this.diffCompartment.of([]),
         EditorView.updateListener.of((update) => {
           if (!update.docChanged) return;
-          const edited = update.state.doc.toString();
-          if (edited === this.given) return;
-          this.given = edited;
-          change?.(edited);
+          const editedText = update.state.doc.toString();
+          if (editedText === this.syncedText) return;
+          this.syncedText = editedText;
+          onChange?.(editedText);
         }),
       ],
     });
@@ -98,22 +98,22 @@ export class Editor {
   }
 
   /** Shows a text that has changed externally. Replaces only the differences, to preserve the cursor and scroll position. */
-  show(text: string) {
-    if (text === this.given) return;
-    this.given = text;
+  setText(text: string) {
+    if (text === this.syncedText) return;
+    this.syncedText = text;
     const { state } = this.view;
-    const parts = diff(state.doc.toString(), text, { scanLimit: 500 });
-    const changes = state.changes(parts.map(({ fromA, toA, fromB, toB }) => ({ from: fromA, to: toA, insert: text.slice(fromB, toB) })));
+    const differences = diff(state.doc.toString(), text, { scanLimit: 500 });
+    const changes = state.changes(differences.map(({ fromA, toA, fromB, toB }) => ({ from: fromA, to: toA, insert: text.slice(fromB, toB) })));
     this.view.dispatch({ changes, effects: this.view.scrollSnapshot().map(changes) ?? [] });
   }
 
-  mark(faults: readonly FileFault[]) {
+  showFaults(faults: readonly FileFault[]) {
     this.view.dispatch({ effects: setFaults.of(faults) });
   }
 
   /** Shows the differences to another text, and goes to the first one. */
-  compare(other: ComparedText | null) {
-    this.view.dispatch({ effects: this.other.reconfigure(other ? diffExtension(other) : []) });
+  compareWith(other: ComparedText | null) {
+    this.view.dispatch({ effects: this.diffCompartment.reconfigure(other ? diffExtension(other) : []) });
     const [first] = getChunks(this.view.state)?.chunks ?? [];
     if (!first) return;
     const from = Math.min(first.fromB, this.view.state.doc.length);
@@ -121,15 +121,15 @@ export class Editor {
   }
 
   /** Moves the cursor to a line. */
-  open(line: number, focus: boolean) {
+  jumpToLine(line: number, shouldFocus: boolean) {
     const { from } = this.view.state.doc.line(Math.min(line, this.view.state.doc.lines));
-    const place = this.view.state.doc.lineAt(from);
-    const start = from + (place.text.length - place.text.trimStart().length);
+    const docLine = this.view.state.doc.lineAt(from);
+    const start = from + (docLine.text.length - docLine.text.trimStart().length);
     this.view.dispatch({ selection: { anchor: start }, effects: EditorView.scrollIntoView(start, { y: "start", yMargin: 48 }) });
-    if (focus) this.view.focus();
+    if (shouldFocus) this.view.focus();
   }
 
-  end() {
+  destroy() {
     this.view.destroy();
   }
 }

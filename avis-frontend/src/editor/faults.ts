@@ -20,15 +20,15 @@ class MessageWidget extends WidgetType {
   }
 }
 
-class FaultyLine extends GutterMarker {
+class FaultGutterMarker extends GutterMarker {
   constructor(override readonly elementClass: string) {
     super();
   }
 }
 
-const KINDS = {
-  error: { line: Decoration.line({ class: "error" }), gutter: new FaultyLine("error") },
-  warning: { line: Decoration.line({ class: "warning" }), gutter: new FaultyLine("warning") },
+const MARKS_BY_SEVERITY = {
+  error: { line: Decoration.line({ class: "error" }), gutter: new FaultGutterMarker("error") },
+  warning: { line: Decoration.line({ class: "warning" }), gutter: new FaultGutterMarker("warning") },
 };
 
 interface FaultMarks {
@@ -39,27 +39,27 @@ interface FaultMarks {
 function buildMarks(faults: readonly FileFault[], doc: Text): FaultMarks {
   const lines: Range<Decoration>[] = [];
   const gutter: Range<GutterMarker>[] = [];
-  for (const number of new Set(faults.map(({ line }) => line))) {
-    if (number > doc.lines) continue;
-    const onLine = faults.filter(({ line }) => line === number);
-    const kind = KINDS[onLine.some(({ severity }) => severity === "ERROR") ? "error" : "warning"];
-    const { from, to } = doc.line(number);
-    const text = onLine.map(({ message }) => message).join(" ");
-    lines.push(kind.line.range(from), Decoration.widget({ widget: new MessageWidget(text), side: 1 }).range(to));
-    gutter.push(kind.gutter.range(from));
+  for (const lineNumber of new Set(faults.map(({ line }) => line))) {
+    if (lineNumber > doc.lines) continue;
+    const lineFaults = faults.filter(({ line }) => line === lineNumber);
+    const marks = MARKS_BY_SEVERITY[lineFaults.some(({ severity }) => severity === "ERROR") ? "error" : "warning"];
+    const { from, to } = doc.line(lineNumber);
+    const text = lineFaults.map(({ message }) => message).join(" ");
+    lines.push(marks.line.range(from), Decoration.widget({ widget: new MessageWidget(text), side: 1 }).range(to));
+    gutter.push(marks.gutter.range(from));
   }
   return { lines: Decoration.set(lines, true), gutter: RangeSet.of(gutter, true) };
 }
 
-const field = StateField.define<FaultMarks>({
+const faultField = StateField.define<FaultMarks>({
   create: () => ({ lines: Decoration.none, gutter: RangeSet.empty }),
   update: (marks, { effects, changes, newDoc }) => {
     const replacement = effects.find((effect) => effect.is(setFaults));
     if (replacement) return buildMarks(replacement.value as readonly FileFault[], newDoc);
     return changes.empty ? marks : { lines: marks.lines.map(changes), gutter: marks.gutter.map(changes) };
   },
-  provide: (own) => [EditorView.decorations.from(own, ({ lines }) => lines), gutterLineClass.from(own, ({ gutter }) => gutter)],
+  provide: (field) => [EditorView.decorations.from(field, ({ lines }) => lines), gutterLineClass.from(field, ({ gutter }) => gutter)],
 });
 
 /** Shows each error and warning at the end of its line. */
-export const faultLines: Extension = field;
+export const faultLines: Extension = faultField;

@@ -1,8 +1,8 @@
 import type { ShowAlarm } from "@aion/page";
 import type { ListedAlarm } from "../api/alarms";
 import type { Words } from "../words/words";
-import { visible } from "./readable";
-import { shownValue } from "./screen";
+import { escapeHidden } from "./safeText";
+import { formatValue } from "./screen";
 
 /** The most urgent first. */
 export const PRIORITIES: readonly ShowAlarm["priority"][] = ["high", "normal", "low"];
@@ -14,15 +14,15 @@ export const isActive = ({ cleared, shelved }: ShowAlarm) => !cleared && !shelve
  * Returns an alarm's text, and appends its subject (`by`) unless the text starts with it. Only the start counts, because a subject such as
  * "80" may also occur later as a limit.
  */
-export function textOf({ text, by }: Pick<ShowAlarm, "text" | "by">, { alarms }: Words) {
+export function alarmText({ text, by }: Pick<ShowAlarm, "text" | "by">, { alarms }: Words) {
   // An alarm for a limit's second ("trip") level has a `by` such as "press1, temp, trip". Ignore the level when comparing.
   const subject = by.replace(/, trip$/, "");
-  if (by && text.startsWith(`${subject} `)) return visible(subject + alarms.defaultText(text.slice(subject.length)));
-  return visible(alarms.defaultText(text) + (by && ` (${by})`));
+  if (by && text.startsWith(`${subject} `)) return escapeHidden(subject + alarms.defaultText(text.slice(subject.length)));
+  return escapeHidden(alarms.defaultText(text) + (by && ` (${by})`));
 }
 
 /** Converts an alarm from AION's API to `ShowAlarm`, the form that dashboards use. */
-export function shownAlarm({ device, service, number, state, priority = "normal", text, since, by, seen, shelved, sender, value, measured }: ListedAlarm): ShowAlarm {
+export function toShowAlarm({ device, service, number, state, priority = "normal", text, since, by, seen, shelved, sender, value, measured }: ListedAlarm): ShowAlarm {
   // Apart from `tag` and `level`, the first entry of `by` identifies the source, such as `machine: "press1"`.
   const [field = "", thing = ""] = Object.entries(by).find(([name]) => name !== "tag" && name !== "level") ?? [];
   return {
@@ -41,40 +41,40 @@ export function shownAlarm({ device, service, number, state, priority = "normal"
 }
 
 /** Reordering waits this long after the last acknowledgement, so that no button moves under the user's finger. */
-const REORDER_DELAY = 3_000;
+const REORDER_DELAY_MS = 3_000;
 
 /**
- * Returns when the user began the current series of acknowledgements, or Infinity if no series is in progress. A pause of `REORDER_DELAY`
- * ends a series. Pass the result to `urgencyOf` as `frozenSince`.
+ * Returns when the user began the current series of acknowledgements, or Infinity if no series is in progress. A pause of
+ * `REORDER_DELAY_MS` ends a series. Pass the result to `urgencyOf` as `frozenSince`.
  */
 export const acknowledgingSince = (alarms: readonly ShowAlarm[], now: number) =>
   alarms
-    .flatMap(({ seen }) => (seen && seen.at < now + REORDER_DELAY ? seen.at : []))
-    .sort((one, other) => other - one)
-    .reduce((since, at) => (Math.min(since, now) - at < REORDER_DELAY ? at : since), Infinity);
+    .flatMap(({ seen }) => (seen && seen.at < now + REORDER_DELAY_MS ? seen.at : []))
+    .sort((a, b) => b - a)
+    .reduce((since, at) => (Math.min(since, now) - at < REORDER_DELAY_MS ? at : since), Infinity);
 
 /**
  * Returns a sort key: active alarms first, then unacknowledged ones, then by priority. Ignores acknowledgements (`seen`) from `frozenSince`
  * on.
  */
 export function urgencyOf(alarm: ShowAlarm, frozenSince = Infinity) {
-  const seen = alarm.seen !== undefined && alarm.seen.at < frozenSince;
-  return (2 * Number(!isActive(alarm)) + Number(seen)) * PRIORITIES.length + PRIORITIES.indexOf(alarm.priority);
+  const isAcknowledged = alarm.seen !== undefined && alarm.seen.at < frozenSince;
+  return (2 * Number(!isActive(alarm)) + Number(isAcknowledged)) * PRIORITIES.length + PRIORITIES.indexOf(alarm.priority);
 }
 
 /** Compares by `urgencyOf`, and then newest first. */
-export const byUrgency = (one: ShowAlarm, other: ShowAlarm, frozenSince = Infinity) => urgencyOf(one, frozenSince) - urgencyOf(other, frozenSince) || other.since - one.since;
+export const byUrgency = (a: ShowAlarm, b: ShowAlarm, frozenSince = Infinity) => urgencyOf(a, frozenSince) - urgencyOf(b, frozenSince) || b.since - a.since;
 
-export const valueOf = ({ value }: Pick<ShowAlarm, "value">, words: Words) => (value ? words.alarms.measured(shownValue(value, undefined, words) ?? "") : "");
+export const alarmValueText = ({ value }: Pick<ShowAlarm, "value">, words: Words) => (value ? words.alarms.measured(formatValue(value, undefined, words) ?? "") : "");
 
 /** Describes when an alarm was raised, its current state, and the value that raised it. */
-export const describeAlarm = (alarm: ShowAlarm, now: number, words: Words) => `${describeState(alarm, now, words)} ${valueOf(alarm, words)}`.trim();
+export const describeAlarm = (alarm: ShowAlarm, now: number, words: Words) => `${describeState(alarm, now, words)} ${alarmValueText(alarm, words)}`.trim();
 
 function describeState({ since: evaluatedAt, trend, seen, cleared, shelved }: ShowAlarm, now: number, { screen, alarms, format }: Words) {
   // Prefer the time of the reading, so that a late reading shows the same time here as in its trend.
   const since = trend?.raised ?? evaluatedAt;
-  if (shelved) return alarms.shelved(format.clock(shelved.to, now), visible(shelved.user), visible(shelved.reason));
-  if (cleared) return alarms.cleared(format.clock(since, now));
-  const raised = screen.since(format.clock(since, now), format.lasting(now - since));
-  return seen ? `${raised} ${screen.seenAt(format.clock(seen.at, now), visible(seen.user))}` : raised;
+  if (shelved) return alarms.shelved(format.timeOrDate(shelved.to, now), escapeHidden(shelved.user), escapeHidden(shelved.reason));
+  if (cleared) return alarms.cleared(format.timeOrDate(since, now));
+  const raisedText = screen.activeSince(format.timeOrDate(since, now), format.duration(now - since));
+  return seen ? `${raisedText} ${screen.acknowledgedAt(format.timeOrDate(seen.at, now), escapeHidden(seen.user))}` : raisedText;
 }

@@ -1,8 +1,8 @@
 import type { Curve } from "@aion/page";
 
-export const HOUR = 3_600_000;
+export const HOUR_MS = 3_600_000;
 /** The selectable time ranges of a chart. */
-export const SPANS = [HOUR, 8 * HOUR, 24 * HOUR, 7 * 24 * HOUR];
+export const CHART_SPANS_MS = [HOUR_MS, 8 * HOUR_MS, 24 * HOUR_MS, 7 * 24 * HOUR_MS];
 
 type Column = (number | null)[];
 
@@ -13,7 +13,7 @@ export function columnsOf({ points }: Curve): [number[], Column, Column, Column]
 }
 
 /** Returns the time ranges in which values are missing. */
-export const gapsOf = ({ points, step }: Curve) => points.flatMap(({ at, gap }, place) => (gap ? [{ from: (points[place - 1]?.at ?? at) + step, to: at }] : []));
+export const gapsOf = ({ points, step }: Curve) => points.flatMap(({ at, gap }, index) => (gap ? [{ from: (points[index - 1]?.at ?? at) + step, to: at }] : []));
 
 /** Returns a curve's minimum and maximum, or null if it is empty. */
 export const extremesOf = ({ points }: Curve) =>

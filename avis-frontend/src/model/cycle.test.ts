@@ -7,8 +7,8 @@ describe("a cycle", () => {
   });
 
   it("is drawn as a gap, with the kanban that follow at once", () => {
-    const { ticks, cards } = delayDiagram(1, 7.4, [-2, -1, 7.4, 7.5, 7.6, 9, 9.1]);
-    expect(cards.map(({ late }) => late)).toEqual([false, false, true, true, true, false, false]);
+    const { ticks, markers } = delayDiagram(1, 7.4, [-2, -1, 7.4, 7.5, 7.6, 9, 9.1]);
+    expect(markers.map(({ isLate }) => isLate)).toEqual([false, false, true, true, true, false, false]);
     expect(ticks.map(({ ms }) => ms + 0)).toEqual([0, 5, 10]);
     expect(delayDiagram(1, 3_600_000, []).ticks.length).toBeLessThanOrEqual(9);
   });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { LastDay } from "../api/history";
-import { barsPath, longestQueue, trimUnrecorded, startOf, throughputOf, totalOf } from "./day";
+import { barsPath, longestQueue, trimUnrecorded, periodStart, throughputOf, totalOf } from "./day";
 
 const camera = { name: "camera", handled: [0, 0, 0], finished: [2, 0, 2], waiting: [0, 0, 0] };
 const reader = { name: "reader", handled: [1, 0, 3], finished: [4, 0, 9], waiting: [1, 0, 240] };
@@ -8,7 +8,7 @@ const day: LastDay = { from: "2026-03-01T03:00:00Z", periodSeconds: 300, watched
 
 it("finds when the most kanban waited, and for whom", () => {
   expect(longestQueue(day)).toEqual({ service: "reader", period: 2, waiting: 240 });
-  expect(new Date(startOf(day, 2)).toISOString()).toBe("2026-03-01T03:10:00.000Z");
+  expect(new Date(periodStart(day, 2)).toISOString()).toBe("2026-03-01T03:10:00.000Z");
   expect(longestQueue({ ...day, services: [{ ...reader, waiting: [1, 0, 1] }] })).toBeNull();
 });
 

@@ -1,27 +1,27 @@
 import type { LastDay, ServiceDay } from "../api/history";
 
 /** Returns the start of a period, in epoch milliseconds. */
-export const startOf = ({ from, periodSeconds }: LastDay, period: number) => Date.parse(from) + period * periodSeconds * 1_000;
+export const periodStart = ({ from, periodSeconds }: LastDay, period: number) => Date.parse(from) + period * periodSeconds * 1_000;
 
 /** The chart's length is a multiple of this many periods, so that its axis labels stay round. */
-const STEP = 12;
+const PERIOD_MULTIPLE = 12;
 
 /** Removes the periods before AION's first record. Otherwise the first day's chart would be a sliver at the right. */
 export function trimUnrecorded(day: LastDay): LastDay {
   // `watched` says for each period whether AION was running.
-  const first = day.watched.includes(true) ? day.watched.indexOf(true) : 0;
-  const skip = Math.floor(first / STEP) * STEP;
-  const trim = <T>(values: T[]) => values.slice(skip);
+  const firstRecorded = day.watched.includes(true) ? day.watched.indexOf(true) : 0;
+  const skipCount = Math.floor(firstRecorded / PERIOD_MULTIPLE) * PERIOD_MULTIPLE;
+  const trim = <T>(values: T[]) => values.slice(skipCount);
   const services = day.services.map(({ name, handled, finished, waiting }) => ({ name, handled: trim(handled), finished: trim(finished), waiting: trim(waiting) }));
-  return { ...day, from: new Date(startOf(day, skip)).toISOString(), watched: trim(day.watched), services };
+  return { ...day, from: new Date(periodStart(day, skipCount)).toISOString(), watched: trim(day.watched), services };
 }
 
 /** Returns a microservice's input rates, or its output rates if it is a source. */
 export const throughputOf = ({ handled, finished }: ServiceDay) => (handled.some(Boolean) ? handled : finished);
 
 /** Sums a value over all microservices, for each period. */
-export const totalOf = ({ watched, services }: LastDay, value: "finished" | "waiting") =>
-  watched.map((_, period) => services.reduce((sum, service) => sum + (service[value][period] ?? 0), 0));
+export const totalOf = ({ watched, services }: LastDay, metric: "finished" | "waiting") =>
+  watched.map((_, period) => services.reduce((sum, service) => sum + (service[metric][period] ?? 0), 0));
 
 /** The smallest real backlog. A single waiting kanban may just be the one in progress. */
 const MIN_BACKLOG = 2;
@@ -29,7 +29,7 @@ const MIN_BACKLOG = 2;
 /** Returns the day's longest queue and the first period in which it peaked, or null if there was no backlog. */
 export function longestQueue({ services }: LastDay): { service: string; period: number; waiting: number } | null {
   const peaks = services.map(({ name, waiting }) => ({ service: name, period: waiting.indexOf(Math.max(...waiting)), waiting: Math.max(...waiting) }));
-  return peaks.filter(({ waiting }) => waiting >= MIN_BACKLOG).sort((one, other) => other.waiting - one.waiting)[0] ?? null;
+  return peaks.filter(({ waiting }) => waiting >= MIN_BACKLOG).sort((a, b) => b.waiting - a.waiting)[0] ?? null;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Traffic, Transfer, TrustedDevice } from "../api/devices";
 import { en } from "../words/en";
-import { allowedWith, devicesHeadline, progressOf, peersOf, stateOfPeer, withToggles, type Toggles } from "./devices";
+import { applyToggles, devicesHeadline, progressOf, peersOf, stateOfPeer, withToggles, type Toggles } from "./devices";
 
 const traffic = (device: string, its: Partial<Traffic> = {}): Traffic => ({
   device,
@@ -30,8 +30,8 @@ const transfer = (its: Partial<Transfer> = {}): Transfer => ({
   ...its,
 });
 const said = (...peers: Parameters<typeof peersOf>) => {
-  const { tone, strong, quiet } = devicesHeadline(peersOf(...peers), en);
-  return `${tone}: ${strong} ${quiet}`.trim();
+  const { tone, title, detail } = devicesHeadline(peersOf(...peers), en);
+  return `${tone}: ${title} ${detail}`.trim();
 };
 
 describe("other devices", () => {
@@ -68,8 +68,8 @@ it("changes only what was ticked in what a device may send to", () => {
   const none: Toggles = new Map();
   const off = withToggles(none, before, ["recorder"]);
   const both = withToggles(off, ["recorder"], ["recorder", "printer"]);
-  expect(allowedWith(before, none)).toEqual(before);
+  expect(applyToggles(before, none)).toEqual(before);
   // Somebody else has meanwhile taken the recorder away and added the scale.
-  expect(allowedWith(["camera", "scale"], both)).toEqual(["scale", "printer"]);
-  expect(allowedWith(["scale"], withToggles(both, ["scale", "printer"], ["scale"]))).toEqual(["scale"]);
+  expect(applyToggles(["camera", "scale"], both)).toEqual(["scale", "printer"]);
+  expect(applyToggles(["scale"], withToggles(both, ["scale", "printer"], ["scale"]))).toEqual(["scale"]);
 });

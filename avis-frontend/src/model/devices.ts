@@ -1,6 +1,6 @@
 import type { ListedDevice, Traffic, Transfer, TrustedDevice } from "../api/devices";
 import type { Words } from "../words/words";
-import type { StatusLine } from "./answer";
+import type { Headline } from "./headline";
 import type { PeerState } from "./kinds";
 
 /** The combined information about another device. */
@@ -13,7 +13,7 @@ export interface Peer {
   traffic: Traffic | null;
 }
 
-const byName = new Intl.Collator("en", { numeric: true });
+const nameCollator = new Intl.Collator("en", { numeric: true });
 
 /**
  * Merges the devices that have traffic, have joined (`trusted`) or are listed in services.yml, and sorts them by name. `trusted` is
@@ -22,10 +22,10 @@ const byName = new Intl.Collator("en", { numeric: true });
 export function peersOf(traffic: readonly Traffic[], trusted: readonly TrustedDevice[] | undefined, listed: readonly ListedDevice[]): Peer[] {
   const joined = trusted ?? [];
   const names = new Set([...traffic.map(({ device }) => device), ...joined.map(({ name }) => name), ...listed.map(({ name }) => name)]);
-  return [...names].sort(byName.compare).map((name) => ({
+  return [...names].sort(nameCollator.compare).map((name) => ({
     name,
-    addr: listed.find((one) => one.name === name)?.addr ?? "",
-    trusted: trusted && (trusted.find((one) => one.name === name) ?? null),
+    addr: listed.find((device) => device.name === name)?.addr ?? "",
+    trusted: trusted && (trusted.find((device) => device.name === name) ?? null),
     traffic: traffic.find(({ device }) => device === name) ?? null,
   }));
 }
@@ -47,7 +47,7 @@ export const progressOf = ({ bytes, done }: Transfer) => (bytes > 0 ? Math.min(1
 export type Toggles = ReadonlyMap<string, boolean>;
 
 /** Applies the checkbox changes to the current permissions, which preserves other users' concurrent changes. */
-export const allowedWith = (allowed: readonly string[], toggles: Toggles): string[] =>
+export const applyToggles = (allowed: readonly string[], toggles: Toggles): string[] =>
   [...new Set([...allowed, ...toggles.keys()])].filter((name) => toggles.get(name) ?? true);
 
 /** Adds the difference between `before` and `after` to the checkbox changes. */
@@ -55,23 +55,23 @@ export const withToggles = (toggles: Toggles, before: readonly string[], after: 
   new Map([...toggles, ...[...before, ...after].filter((name) => before.includes(name) !== after.includes(name)).map((name) => [name, after.includes(name)] as const)]);
 
 /** Builds the headline for the traffic between devices. */
-export function devicesHeadline(peers: readonly Peer[], words: Words): StatusLine {
-  const { count, span } = words.format;
-  const headline = (tone: StatusLine["tone"], strong: string, quiet = ""): StatusLine => ({ tone, strong, quiet, about: null });
-  if (peers.length === 0) return headline("rest", words.devices.alone);
-  const queued = (group: readonly Peer[]) => group.reduce((sum, { traffic }) => sum + (traffic?.queued ?? 0), 0);
+export function devicesHeadline(peers: readonly Peer[], words: Words): Headline {
+  const { count, roughDuration } = words.format;
+  const headline = (tone: Headline["tone"], title: string, detail = ""): Headline => ({ tone, title, detail, link: null });
+  if (peers.length === 0) return headline("rest", words.devices.noDevices);
+  const queuedCount = (group: readonly Peer[]) => group.reduce((sum, { traffic }) => sum + (traffic?.queued ?? 0), 0);
   const inState = (state: PeerState) => peers.filter((peer) => stateOfPeer(peer) === state);
   const [waiting, paused] = [inState("waiting"), inState("paused")];
-  const name = (group: readonly Peer[]) => words.devices.names(group[0]?.name ?? "", group.length - 1);
-  const waitingText = (group: readonly Peer[]) => words.devices.waitFor(name(group), queued(group) > 0 ? count(queued(group)) : "");
-  if (waiting.length > 0) return headline("note", waitingText(waiting), peers.length > waiting.length + paused.length ? words.otherDevicesWell : "");
-  if (paused.length > 0) return headline("rest", words.devices.isPaused(name(paused), paused.length), queued(paused) > 0 ? waitingText(paused) : "");
+  const namesText = (group: readonly Peer[]) => words.devices.nameAndMore(group[0]?.name ?? "", group.length - 1);
+  const waitingText = (group: readonly Peer[]) => words.devices.kanbanWaitFor(namesText(group), queuedCount(group) > 0 ? count(queuedCount(group)) : "");
+  if (waiting.length > 0) return headline("note", waitingText(waiting), peers.length > waiting.length + paused.length ? words.otherDevicesHealthy : "");
+  if (paused.length > 0) return headline("rest", words.devices.isPaused(namesText(paused), paused.length), queuedCount(paused) > 0 ? waitingText(paused) : "");
   const transfers = peers.flatMap(({ traffic }) => traffic?.transfers ?? []);
   if (transfers.length > 0) {
-    const left = transfers.map((one) => one.left);
-    const longest = left.every((seconds) => seconds !== null) ? Math.max(...left.map(Number)) : null;
-    return headline("ok", words.devices.underWay(transfers.length, count(transfers.length)), longest === null ? "" : words.devices.doneIn(span(longest * 1_000)));
+    const secondsLeft = transfers.map((transfer) => transfer.left);
+    const maxSecondsLeft = secondsLeft.every((seconds) => seconds !== null) ? Math.max(...secondsLeft.map(Number)) : null;
+    return headline("ok", words.devices.transfersRunning(transfers.length, count(transfers.length)), maxSecondsLeft === null ? "" : words.devices.doneIn(roughDuration(maxSecondsLeft * 1_000)));
   }
-  const connected = peers.filter(({ trusted }) => trusted?.connected).length;
-  return headline("ok", words.devices.nothingWaits, words.devices.connected(connected, peers.length));
+  const connectedCount = peers.filter(({ trusted }) => trusted?.connected).length;
+  return headline("ok", words.devices.nothingWaits, words.devices.connected(connectedCount, peers.length));
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Difference, FileChange, PipelineEntry } from "../api/file";
-import { toFileText, toEditorText } from "./breaks";
-import { changedGraph, partsOf, plansOf } from "./difference";
+import { toFileText, toEditorText } from "./lineEndings";
+import { changedGraph, groupBySubject, plansOf } from "./difference";
 
 const change = (kind: FileChange["kind"], subject: FileChange["subject"], name: string, key = "", before = "", after = ""): FileChange => ({
   kind,
@@ -77,7 +77,7 @@ describe("the difference as a graph", () => {
 
 describe("the difference in words", () => {
   it("puts together what is about one microservice, with what it does to what runs", () => {
-    const parts = partsOf([
+    const parts = groupBySubject([
       change("CHANGED", "microservice", "a", "command", "[x]", "[y]"),
       change("CHANGED", "microservice", "a", "tag", "1", "2"),
       change("ADDED", "edge", "a", "alert", "", "b"),
@@ -100,12 +100,12 @@ describe("the difference in words", () => {
 
 describe("the form of a file", () => {
   it.each(["a\nb\n", "a\r\nb\r\n", "\uFEFFa\r\nb", "", "a"])("stays: %j", (stored) => {
-    const { text, form } = toEditorText(stored);
+    const { text, format } = toEditorText(stored);
     expect(text).not.toMatch(/[\r\uFEFF]/);
-    expect(toFileText(text, form)).toBe(stored);
+    expect(toFileText(text, format)).toBe(stored);
   });
 
   it("is the more frequent one", () => {
-    expect(toEditorText("a\r\nb\nc\n")).toEqual({ text: "a\nb\nc\n", form: { mark: false, crlf: false } });
+    expect(toEditorText("a\r\nb\nc\n")).toEqual({ text: "a\nb\nc\n", format: { hasBom: false, usesCrlf: false } });
   });
 });

@@ -19,8 +19,8 @@ const disks = (...some: Partial<DiskState>[]) => ({
   })),
 });
 const said = (...some: Partial<DiskState>[]) => {
-  const { tone, strong, quiet } = diskHeadline(disks(...some), en);
-  return `${tone}: ${strong} ${quiet}`.trim();
+  const { tone, title, detail } = diskHeadline(disks(...some), en);
+  return `${tone}: ${title} ${detail}`.trim();
 };
 
 describe("the sentence about the disk", () => {

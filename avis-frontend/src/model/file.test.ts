@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { deviceOf, definitionOf } from "./file";
+import { deviceNameOf, definitionOf } from "./file";
 
 const FILE = `# Watches a line.
 deviceName: press-line-2   # as on the door
@@ -33,8 +33,8 @@ describe("services.yml", () => {
   });
 
   it("names the device", () => {
-    expect(deviceOf(FILE)).toBe("press-line-2");
-    expect(deviceOf("deviceName: 'a b'")).toBe("a b");
-    expect(deviceOf("microservices: {}")).toBe("");
+    expect(deviceNameOf(FILE)).toBe("press-line-2");
+    expect(deviceNameOf("deviceName: 'a b'")).toBe("a b");
+    expect(deviceNameOf("microservices: {}")).toBe("");
   });
 });

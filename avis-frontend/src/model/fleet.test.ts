@@ -2,18 +2,18 @@ import { describe, expect, it } from "vitest";
 import type { WorkerStatus } from "../api/workers";
 import { en } from "../words/en";
 import { ja } from "../words/ja";
-import type { StatusLine } from "./answer";
-import { masterHeadline, joinedServices, troubleOf, troublesOf, workerGroupsOf } from "./fleet";
+import type { Headline } from "./headline";
+import { masterHeadline, mergeFleetServices, troubleOf, groupByTrouble, workerGroupsOf } from "./fleet";
 import { plant, service, worker } from "../testing/samples";
 import { timelineOf } from "./timeline";
 
 const away = (name: string) => worker(name, {}, { state: "away", ageMs: 240_000 });
 const givesUp = (name: string, of = "inspect") => worker(name, { trouble: "gives-up", service: of });
-const WELL: StatusLine = { tone: "ok", strong: en.well, quiet: "9 kanban a second, none waits.", about: null };
-const DOWN: StatusLine = { tone: "bad", strong: "recorder is down.", quiet: en.everythingElse, about: { service: "recorder" } };
-const said = (own: StatusLine, workers: WorkerStatus[], words = en) => {
-  const { tone, strong, quiet } = masterHeadline(own, workers, words);
-  return `${tone}: ${strong} ${quiet}`;
+const WELL: Headline = { tone: "ok", title: en.allHealthy, detail: "9 kanban a second, none waits.", link: null };
+const DOWN: Headline = { tone: "bad", title: "recorder is down.", detail: en.restHealthy, link: { service: "recorder" } };
+const said = (own: Headline, workers: WorkerStatus[], words = en) => {
+  const { tone, title, detail } = masterHeadline(own, workers, words);
+  return `${tone}: ${title} ${detail}`;
 };
 
 describe("a worker", () => {
@@ -37,7 +37,7 @@ describe("a worker", () => {
 });
 
 describe("the workers in trouble", () => {
-  const boxes = (workers: WorkerStatus[]) => troublesOf(workers).map((shared) => shared.workers.map(({ name }) => name).join(" "));
+  const boxes = (workers: WorkerStatus[]) => groupByTrouble(workers).map((shared) => shared.workers.map(({ name }) => name).join(" "));
 
   it("stand worst first, and share a box where the reason is the same", () => {
     const workers = plant(away("gate-01"), worker("gate-04", { trouble: "blocked" }), givesUp("press-17"), givesUp("press-03"), givesUp("shop-02", "till"));
@@ -89,7 +89,7 @@ describe("the sentence of a master", () => {
 
 describe("a flow across devices", () => {
   it("is under way until it has reached the next of these devices, but does not wait for any other device", () => {
-    const services = joinedServices([
+    const services = mergeFleetServices([
       { device: "office", status: 200, body: [service("recorder")] },
       { device: "press-1", status: 200, body: [service("press", "recorder@office archive@elsewhere")] },
       { device: "press-2", status: 503, body: null },
@@ -97,7 +97,7 @@ describe("a flow across devices", () => {
     const times = { sent: "2026-01-31T12:00:00Z", entered: null, left: null, hopMs: null, workMs: null };
     const first = { id: "a", flow: "a", parents: [], service: "press", number: 1, key: "default", toDevice: "", metadata: {}, files: 0, device: "press-1", ...times };
     const second = { ...first, id: "b", parents: ["a"], service: "recorder", key: "", device: "office" };
-    const open = (...hops: (typeof second)[]) => timelineOf({ flow: "a", hops, complete: true }, services, [], 0).open.map((one) => one.service);
+    const open = (...hops: (typeof second)[]) => timelineOf({ flow: "a", hops, complete: true }, services, [], 0).unhandled.map((one) => one.service);
     expect(open(first)).toEqual(["recorder"]);
     expect(open(first, second)).toEqual([]);
   });

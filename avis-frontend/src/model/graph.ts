@@ -28,15 +28,15 @@ export const edgeId = (from: string, to: string) => `${from} ${to}`; // names ha
 export function graphOf(services: readonly Pick<Service, "name" | "nextService" | "nextByQueue">[]): Graph {
   const nodes = new Map<string, GraphNode>();
   const edges = new Map<string, GraphEdge>();
-  const add = (id: string) => {
+  const addNode = (id: string) => {
     const [name = id, device = ""] = id.split("@", 2);
     if (!nodes.has(id)) nodes.set(id, { id, name, device });
   };
-  for (const { name } of services) add(name);
+  for (const { name } of services) addNode(name);
   for (const { name: from, nextService, nextByQueue = {} } of services) {
     for (const [key, targets] of [...Object.entries(nextService), ...Object.entries(nextByQueue)]) {
       for (const to of targets) {
-        add(to);
+        addNode(to);
         const id = edgeId(from, to);
         const edge = edges.get(id);
         if (!edge) edges.set(id, { id, from, to, keys: [key] });
@@ -48,29 +48,29 @@ export function graphOf(services: readonly Pick<Service, "name" | "nextService" 
 }
 
 /** A connected component of the graph. */
-export interface Group extends Graph {
+export interface GraphGroup extends Graph {
   /** The name of its first source, or empty for the group of unconnected services. */
   name: string;
 }
 
 /** Returns the connected pipelines in file order, followed by one group with all unconnected services. */
-export function groupsOf(graph: Graph): Group[] {
+export function groupsOf(graph: Graph): GraphGroup[] {
   // Union-find: connected nodes get the same root.
   const parent = new Map(graph.nodes.map(({ id }) => [id, id]));
-  const root = (id: string): string => {
-    let at = id;
-    for (let up = parent.get(at) ?? at; up !== at; up = parent.get(at) ?? at) at = up;
-    parent.set(id, at);
-    return at;
+  const findRoot = (id: string): string => {
+    let current = id;
+    for (let next = parent.get(current) ?? current; next !== current; next = parent.get(current) ?? current) current = next;
+    parent.set(id, current);
+    return current;
   };
-  for (const { from, to } of graph.edges) parent.set(root(to), root(from));
+  for (const { from, to } of graph.edges) parent.set(findRoot(to), findRoot(from));
   const members = new Map<string, GraphNode[]>();
   for (const node of graph.nodes) {
-    const rootId = root(node.id);
+    const rootId = findRoot(node.id);
     members.set(rootId, [...(members.get(rootId) ?? []), node]);
   }
   const hasIncoming = new Set(graph.edges.filter(({ from, to }) => from !== to).map(({ to }) => to));
-  const connected: Group[] = [];
+  const connected: GraphGroup[] = [];
   const isolated: GraphNode[] = [];
   for (const nodes of members.values()) {
     const [first] = nodes;

@@ -4,16 +4,16 @@
 export type PeerState = "connected" | "crossing" | "waiting" | "paused" | "away" | "strange" | "unknown";
 
 /** What a change of services.yml does to a microservice or an edge. */
-export type Mark = "added" | "removed" | "changed" | "same";
+export type ChangeMark = "added" | "removed" | "changed" | "same";
 
 /** A side effect of a change on running microservices. `moves` results from a rename, and `endsNumbers` from a lower `scale`. */
-export type Effect = "restarts" | "restartsPods" | "restartsAll" | "moves" | "ends" | "endsNumbers" | "pauses";
+export type ChangeEffect = "restarts" | "restartsPods" | "restartsAll" | "moves" | "ends" | "endsNumbers" | "pauses";
 
 /** A worker's problem: from its health report, its connection, or the services.yml that the master generates for it. */
 export type WorkerTrouble = "gives-up" | "lost" | "blocked" | "read-only" | "full" | "down" | "cant-judge" | "crashing" | "stuck" | "outage" | "disk" | "behind" | "unknown" | "away" | "refused" | "held" | "removed";
 
 /** The metrics by which a roll-out is evaluated. */
-export type Figure = "givenUp" | "rate" | "time" | "restarts" | "errors";
+export type RolloutMetric = "givenUp" | "rate" | "time" | "restarts" | "errors";
 export type RolloutStepName = "one" | "tenth" | "all";
 export type RolloutStepState = "waiting" | "running" | "passed" | "skipped" | "stopped";
 

@@ -3,7 +3,7 @@ import { graphOf, type Graph } from "./graph";
 import { layOut } from "./layout";
 import { listOf } from "./list";
 import { pressLine, service } from "../testing/samples";
-import { BOX } from "./slots";
+import { BOX_HEIGHT_PX } from "./slots";
 
 const laidOut = (graph: Graph) => {
   const layout = layOut(graph);
@@ -49,16 +49,16 @@ describe("the layout", () => {
 
   it("leads a long line past the boxes in between", () => {
     const { layout, at } = laidOut(graphOf([service("a", "b c"), service("b", "c"), service("c")]));
-    const passing = layout.ways.get("a c")?.points[1];
+    const passing = layout.routes.get("a c")?.points[1];
     expect(passing?.column).toBe(1);
-    expect(Math.abs((passing?.y ?? 0) - (at("b").y + BOX / 2))).toBeGreaterThan(BOX / 2);
+    expect(Math.abs((passing?.y ?? 0) - (at("b").y + BOX_HEIGHT_PX / 2))).toBeGreaterThan(BOX_HEIGHT_PX / 2);
   });
 
   it("takes pipelines that go round in circles", () => {
     const { layout, at } = laidOut(graphOf([service("a", "b"), service("b", "c"), service("c", "a c")]));
     expect(["a", "b", "c"].map((id) => at(id).column)).toEqual([0, 1, 2]);
-    expect(layout.ways.get("c a")?.back).toBe(true);
-    expect(layout.ways.get("c c")?.points).toHaveLength(2);
+    expect(layout.routes.get("c a")?.isBackward).toBe(true);
+    expect(layout.routes.get("c c")?.points).toHaveLength(2);
   });
 
   it.each([1, 2, 3, 4, 5])("lets no boxes touch, whatever the graph (seed %i)", (seed) => {
@@ -68,7 +68,7 @@ describe("the layout", () => {
     expect([...layout.order].sort()).toEqual(graph.nodes.map(({ id }) => id).sort());
     const boxes = [...layout.boxes.values()];
     for (const one of boxes) {
-      const near = boxes.filter((other) => other !== one && other.column === one.column && Math.abs(other.y - one.y) < BOX);
+      const near = boxes.filter((other) => other !== one && other.column === one.column && Math.abs(other.y - one.y) < BOX_HEIGHT_PX);
       expect(near).toEqual([]);
     }
   });
@@ -86,7 +86,7 @@ describe("the layout", () => {
 describe("the list", () => {
   it("has the first way as its line, and the others as branches", () => {
     const rows = listOf(graphOf(pressLine));
-    expect(rows.filter(({ branch }) => !branch).map(({ node }) => node.id)).toEqual([
+    expect(rows.filter(({ isBranch }) => !isBranch).map(({ node }) => node.id)).toEqual([
       "camera",
       "detector",
       "counter",
@@ -96,6 +96,6 @@ describe("the list", () => {
       "wear-watch",
       "clean-up",
     ]);
-    expect(rows.find(({ node }) => node.id === "vibration")).toMatchObject({ before: false, after: true });
+    expect(rows.find(({ node }) => node.id === "vibration")).toMatchObject({ connectsUp: false, connectsDown: true });
   });
 });

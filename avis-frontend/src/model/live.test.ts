@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import type { Instance } from "../api/records";
 import { en } from "../words/en";
-import { headlineOf, gistOf, type Facts } from "./answer";
+import { headlineOf, announcementKeyOf, type DeviceFacts } from "./headline";
 import { graphOf } from "./graph";
-import { liveOf, type Live } from "./live";
-import { countsOf, edgeRates, gapOf, queueLevel } from "./rates";
+import { liveOf, type LiveState } from "./live";
+import { countsOf, edgeRates, cardGapOf, queueLevel } from "./rates";
 import { board, line, service, trouble } from "../testing/samples";
-import { stateOf, stateOfService } from "./state";
+import { stateOfInstance, stateOfService } from "./state";
 
 const NOON = Date.parse("2026-01-31T12:00:00Z");
 const ago = (seconds: number) => new Date(NOON - seconds * 1_000).toISOString();
@@ -38,9 +38,9 @@ describe("the state of an instance", () => {
   it("has a trouble only if the device names it, and the service has the worst state", () => {
     const three = service("a", "", {}, { number: 2 }, { number: 3 });
     const down = (affected: number) => [trouble("down", "a", { figures: { number: 2, affected, instances: 3 } })];
-    expect(three.instances.map((one) => stateOf(three, one, down(1)).kind)).toEqual(["running", "failed", "running"]);
-    expect(three.instances.map((one) => stateOf(three, one, down(3)).kind)).toEqual(["failed", "failed", "failed"]);
-    expect(stateOfService(three, down(1))).toMatchObject({ kind: "failed", instances: 3 });
+    expect(three.instances.map((one) => stateOfInstance(three, one, down(1)).kind)).toEqual(["running", "failed", "running"]);
+    expect(three.instances.map((one) => stateOfInstance(three, one, down(3)).kind)).toEqual(["failed", "failed", "failed"]);
+    expect(stateOfService(three, down(1))).toMatchObject({ kind: "failed", instanceCount: 3 });
   });
 });
 
@@ -75,15 +75,15 @@ describe("the rate of an edge", () => {
 
 describe("the cards on a line", () => {
   it("are closer with a higher rate", () => {
-    const gaps = [0.2, 1, 2, 5, 10, 30, 500].map((rate) => gapOf(rate));
+    const gaps = [0.2, 1, 2, 5, 10, 30, 500].map((rate) => cardGapOf(rate));
     expect(gaps).toEqual([...gaps].sort((one, other) => other - one));
-    expect(gapOf(0)).toBe(0);
+    expect(cardGapOf(0)).toBe(0);
   });
 
   it("do not jump while a rate wavers", () => {
-    const before = gapOf(6.5);
-    expect(gapOf(7.4, before)).toBe(before);
-    expect(gapOf(12, before)).not.toBe(before);
+    const before = cardGapOf(6.5);
+    expect(cardGapOf(7.4, before)).toBe(before);
+    expect(cardGapOf(12, before)).not.toBe(before);
   });
 });
 
@@ -98,14 +98,14 @@ describe("a queue", () => {
 describe("the sentence at the top", () => {
   const left = { state: "draining", since: null, waiting: 245 } as const;
   const services = [service("a"), service("b"), { ...service("gone", "", left), removed: true }];
-  const live = (troubles: Facts["troubles"], totals = {}, before: Live | null = null) => {
+  const live = (troubles: DeviceFacts["troubles"], totals = {}, before: LiveState | null = null) => {
     const now = board([line("a", { outRate: 94.2 }), line("b", { waiting: 1_920 })]);
     Object.assign(now.totals, totals);
     return liveOf(graphOf(services), services, now, before, troubles);
   };
   const said = (...of: Parameters<typeof live>) => {
-    const { strong, quiet } = headlineOf(live(...of).facts, en);
-    return `${strong} ${quiet}`.trim();
+    const { title, detail } = headlineOf(live(...of).facts, en);
+    return `${title} ${detail}`.trim();
   };
   const down = trouble("down", "a");
   const half = { figures: { affected: 1, instances: 2 } };
@@ -135,19 +135,19 @@ describe("the sentence at the top", () => {
   ])("%s", (sentence, troubles, totals) => expect(said(troubles, totals)).toBe(sentence));
 
   it("puts a raised alarm first", () => {
-    const raised = [9, 5].map((seconds) => ({ service: "hot", text: "Too hot", since: ago(seconds), by: { oven: seconds } }));
-    expect(headlineOf({ ...live([down]).facts, raised }, en)).toEqual({ tone: "bad", strong: "Too hot (5), and 1 more alarm.", quiet: "a is down.", about: "alarms" });
+    const raisedAlarms = [9, 5].map((seconds) => ({ service: "hot", text: "Too hot", since: ago(seconds), by: { oven: seconds } }));
+    expect(headlineOf({ ...live([down]).facts, raisedAlarms }, en)).toEqual({ tone: "bad", title: "Too hot (5), and 1 more alarm.", detail: "a is down.", link: "alarms" });
   });
   it("says nothing of a single answer that RabbitMQ leaves out", () => {
     expect(said([], uncounted(5), live([], { dead: 3 }))).toBe("All services are well. 3 kanban were given up.");
   });
   it("is said aloud again only where more than its numbers has changed", () => {
-    const gist = (strong: string, changing = false) => gistOf({ tone: "ok", strong, quiet: "", about: null, changing });
+    const gist = (title: string, isVolatile = false) => announcementKeyOf({ tone: "ok", title, detail: "", link: null, isVolatile });
     expect(gist("b-2 is down, 1,920 kanban wait.")).toBe(gist("b-2 is down, 7 kanban wait."));
     expect(gist("b-2 is down, 7 kanban wait.")).not.toBe(gist("b-3 is down, 7 kanban wait."));
     expect(gist("The newest kanban left a at 12:00:01.", true)).toBe(gist("The newest kanban left b at 12:00:06.", true));
   });
   it("knows an AION without services", () => {
-    expect(headlineOf({ ...live([]).facts, services: [] }, en).strong).toBe("Nothing runs yet.");
+    expect(headlineOf({ ...live([]).facts, services: [] }, en).title).toBe("Nothing runs yet.");
   });
 });

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { payloadsOf, plainValue, rowsOf, summary } from "./metadata";
+import { payloadsOf, formatMetadataValue, metadataRowsOf, summarizeMetadata } from "./metadata";
 
 it("shows characters that would turn the text of a kanban around", () => {
   const metadata = { "to\u202e": "invoice\u202efdp.exe", parts: ["a\u2067b"], "aion-payloads": { "p\u202e": { bytes: 1 } } };
-  expect(summary(metadata)).toBe('to<U+202E> invoice<U+202E>fdp.exe, parts ["a<U+2067>b"]');
-  expect(rowsOf(metadata).rows[0]?.name).toBe("to<U+202E>");
+  expect(summarizeMetadata(metadata)).toBe('to<U+202E> invoice<U+202E>fdp.exe, parts ["a<U+2067>b"]');
+  expect(metadataRowsOf(metadata).rows[0]?.name).toBe("to<U+202E>");
   expect(payloadsOf(metadata)[0]?.name).toBe("p<U+202E>");
-  expect(plainValue("שלום 日本語 👩‍🔧")).toBe("שלום 日本語 👩‍🔧");
+  expect(formatMetadataValue("שלום 日本語 👩‍🔧")).toBe("שלום 日本語 👩‍🔧");
 });

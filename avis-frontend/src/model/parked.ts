@@ -4,7 +4,7 @@
  * @param hiddenUntil the time until which each id stays hidden
  * @param receivedAt the arrival time of the response, on the same clock
  */
-export const stillParked = <K extends { id: string }>(kanban: readonly K[], hiddenUntil: ReadonlyMap<string, number>, receivedAt: number): K[] =>
+export const withoutRemoved = <K extends { id: string }>(kanban: readonly K[], hiddenUntil: ReadonlyMap<string, number>, receivedAt: number): K[] =>
   kanban.filter(({ id }) => receivedAt > (hiddenUntil.get(id) ?? -Infinity));
 
 /** Returns the microservice that rejected or sent a dead letter. If AION names none, returns the dead letter's origin `from`. */
@@ -14,19 +14,19 @@ export const ownerOf = ({ service, from }: { service: string; from: string }) =>
 export const ownersOf = (kanban: readonly { service: string; from: string }[]) => [...new Set(kanban.map(ownerOf))].sort();
 
 /** Matches the variable parts of a reason: ids and numbers. */
-const VARYING = /\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b[0-9a-f]{12,}\b|\d+(?:[.:]\d+)*/gi;
+const VARIABLE_PARTS = /\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b[0-9a-f]{12,}\b|\d+(?:[.:]\d+)*/gi;
 
 /**
  * Shortens a reason to one line. A reason may quote the last lines of a program's output. Only the final line is kept, because the others
  * vary between runs.
  */
-const gistOf = (reason: string) => {
+const shortenReason = (reason: string) => {
   const [sentence = "", lines] = reason.split("; last lines: ");
   return [sentence.split("\n")[0], lines?.split(" | ").at(-1)].filter(Boolean).join(": ");
 };
 
 /** Returns a key that groups a microservice's dead letters by reason, ignoring ids and numbers. */
-export const reasonKeyOf = (kanban: { service: string; from: string; reason: string }) => `${ownerOf(kanban)} ${gistOf(kanban.reason).replace(VARYING, "0")}`;
+export const reasonKeyOf = (kanban: { service: string; from: string; reason: string }) => `${ownerOf(kanban)} ${shortenReason(kanban.reason).replace(VARIABLE_PARTS, "0")}`;
 
 export interface ReasonGroup {
   key: string;
@@ -39,10 +39,10 @@ export interface ReasonGroup {
 /** Groups dead letters by microservice and reason, largest group first. */
 export function groupsByReason(kanban: readonly { service: string; from: string; reason: string }[]): ReasonGroup[] {
   const groups = new Map<string, ReasonGroup>();
-  for (const one of kanban) {
-    const key = reasonKeyOf(one);
-    const group = groups.get(key) ?? { key, owner: ownerOf(one), reason: gistOf(one.reason), count: 0 };
+  for (const deadLetter of kanban) {
+    const key = reasonKeyOf(deadLetter);
+    const group = groups.get(key) ?? { key, owner: ownerOf(deadLetter), reason: shortenReason(deadLetter.reason), count: 0 };
     groups.set(key, { ...group, count: group.count + 1 });
   }
-  return [...groups.values()].sort((one, other) => other.count - one.count);
+  return [...groups.values()].sort((a, b) => b.count - a.count);
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { LogPick, Picks, Reason } from "../api/records";
+import type { LogPick, Picks, PickReason } from "../api/records";
 import { en } from "../words/en";
 import { ja } from "../words/ja";
-import { picksHeadline, previewLines, barsOf, constantOf, rowsOf, tickOf, wordsIn } from "./picks";
+import { picksHeadline, previewLines, barsOf, longestConstantOf, pickRowsOf, middleTickOf, splitPattern } from "./picks";
 
 const pick = (id: string, change: Partial<LogPick> = {}): LogPick => ({
   id,
@@ -37,23 +37,23 @@ const found = (picks: LogPick[], lines = 48_210): Picks => ({
 describe("the answer", () => {
   it("says whether there is something to read", () => {
     const all = picksHeadline(found([pick("a"), pick("b", { severity: "notice" })]), false, en);
-    expect(all).toMatchObject({ tone: "bad", strong: "2 things to read" });
-    expect(all.quiet).toMatch(/^out of 48,210 lines since \d\d:00\.$/);
-    expect(picksHeadline(found([pick("a", { severity: "warning" })]), false, en)).toMatchObject({ tone: "note", strong: "1 thing to read" });
-    expect(picksHeadline(found([]), false, en)).toMatchObject({ tone: "ok", strong: "Nothing to read" });
-    expect(picksHeadline(found([], 0), false, en)).toMatchObject({ tone: "rest", quiet: "" });
-    expect(picksHeadline(found([]), true, en).strong).toBe("Nothing is muted.");
+    expect(all).toMatchObject({ tone: "bad", title: "2 things to read" });
+    expect(all.detail).toMatch(/^out of 48,210 lines since \d\d:00\.$/);
+    expect(picksHeadline(found([pick("a", { severity: "warning" })]), false, en)).toMatchObject({ tone: "note", title: "1 thing to read" });
+    expect(picksHeadline(found([]), false, en)).toMatchObject({ tone: "ok", title: "Nothing to read" });
+    expect(picksHeadline(found([], 0), false, en)).toMatchObject({ tone: "rest", detail: "" });
+    expect(picksHeadline(found([]), true, en).title).toBe("Nothing is muted.");
   });
 
   it("names the day where a time alone would be unclear", () => {
     const day = { ...found([]), since: "2026-12-19T14:07:00Z" };
-    expect(picksHeadline(day, false, en).quiet).toMatch(/since Dec \d+ \d\d:\d\d\.$/);
+    expect(picksHeadline(day, false, en).detail).toMatch(/since Dec \d+ \d\d:\d\d\.$/);
   });
 });
 
 describe("a reason", () => {
-  const says = (reason: Reason, count = 6, error = false) =>
-    [en, ja].map(({ picks }) => picks.reason(reason, { count, error, at: () => "06:00", number: en.format.count }));
+  const says = (reason: PickReason, count = 6, isError = false) =>
+    [en, ja].map(({ picks }) => picks.reason(reason, { count, isError, formatTime: () => "06:00", formatNumber: en.format.count }));
 
   it("is one sentence in both languages", () => {
     expect(says({ code: "before-end", values: { times: 6, code: 1 } })[0]).toBe("The last line before it ended, each time.");
@@ -74,17 +74,17 @@ describe("a reason", () => {
 describe("the axis", () => {
   it("has bars only where something was said", () => {
     expect(barsOf([0, 2, 0, 4])).toEqual([
-      { slot: 1, part: 0.5 },
-      { slot: 3, part: 1 },
+      { slot: 1, heightFraction: 0.5 },
+      { slot: 3, heightFraction: 1 },
     ]);
     expect(barsOf([0, 0])).toEqual([]);
   });
 
   it("has a round time near its middle", () => {
     const at = (time: string) => Date.parse(`2026-12-20T${time}:00Z`);
-    expect(new Date(tickOf(at("06:00"), at("14:07"))?.at ?? 0).getMinutes()).toBe(0);
-    expect(tickOf(at("06:00"), at("06:15"))?.part).toBeCloseTo(0.5, 0);
-    expect(tickOf(at("06:00"), at("06:00"))).toBeNull();
+    expect(new Date(middleTickOf(at("06:00"), at("14:07"))?.at ?? 0).getMinutes()).toBe(0);
+    expect(middleTickOf(at("06:00"), at("06:15"))?.position).toBeCloseTo(0.5, 0);
+    expect(middleTickOf(at("06:00"), at("06:00"))).toBeNull();
   });
 });
 
@@ -103,15 +103,15 @@ describe("at a glance", () => {
 
 describe("a pattern", () => {
   it("shows which words vary, and what to search for", () => {
-    expect(wordsIn("no such file: <*>")[3]).toEqual({ text: "<*>", position: 3, varies: true });
-    expect(constantOf("<*> took <*> ms, limit <*> ms")).toBe("ms, limit");
-    expect(constantOf("<*>")).toBe("");
+    expect(splitPattern("no such file: <*>")[3]).toEqual({ text: "<*>", position: 3, varies: true });
+    expect(longestConstantOf("<*> took <*> ms, limit <*> ms")).toBe("ms, limit");
+    expect(longestConstantOf("<*>")).toBe("");
   });
 });
 
 describe("what was put away", () => {
-  const away = { pick: pick("b"), place: 1, said: "", undo: async () => {} };
-  const ids = (picks: LogPick[]) => rowsOf(picks, [away]).map(({ pick, away: put }) => (put ? `(${pick.id})` : pick.id));
+  const away = { pick: pick("b"), index: 1, notice: "", undo: async () => {} };
+  const ids = (picks: LogPick[]) => pickRowsOf(picks, [away]).map(({ pick, dismissal: put }) => (put ? `(${pick.id})` : pick.id));
 
   it("keeps its place, whether the list has it still or not", () => {
     expect(ids([pick("a"), pick("b"), pick("c")])).toEqual(["a", "(b)", "c"]);

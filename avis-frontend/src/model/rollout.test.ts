@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import type { Rollout } from "../api/rollout";
 import { en } from "../words/en";
-import { rolloutHeadline, byMicroservice, figureText } from "./rollout";
+import { rolloutHeadline, groupByMicroservice, metricText } from "./rollout";
 import { evidence, rollout } from "../testing/samples";
 
 const said = (of: Rollout) => {
-  const { tone, strong, quiet } = rolloutHeadline(of, en);
-  return `${tone}: ${strong} ${quiet}`.trim();
+  const { tone, title, detail } = rolloutHeadline(of, en);
+  return `${tone}: ${title} ${detail}`.trim();
 };
 
 describe("a roll-out", () => {
@@ -33,13 +33,13 @@ describe("a roll-out", () => {
   });
 
   it("shows a small figure as more than none, and an unknown one as unknown", () => {
-    expect([0, 0.0001, 0.1, null].map((share) => figureText("givenUp", share, en))).toEqual(["0 %", "0.01 %", "10 %", "–"]);
-    expect([figureText("rate", 9.94, en), figureText("time", 61.2, en), figureText("errors", 0.333, en)]).toEqual(["9.9/s", "61 ms", "0.33/min"]);
+    expect([0, 0.0001, 0.1, null].map((share) => metricText("givenUp", share, en))).toEqual(["0 %", "0.01 %", "10 %", "–"]);
+    expect([metricText("rate", 9.94, en), metricText("time", 61.2, en), metricText("errors", 0.333, en)]).toEqual(["9.9/s", "61 ms", "0.33/min"]);
   });
 
   it("puts the microservice that got worse first, and keeps its figures in one order", () => {
     const rows = [evidence("time", 9, 1, 1, { microservice: "z", worse: true }), evidence("rate", 1, 1, 1, { microservice: "a" }), evidence("rate", 1, 1, 1, { microservice: "z" })];
-    expect(byMicroservice(rows).map(({ name, rows: its }) => [name, ...its.map(({ figure }) => figure)])).toEqual([
+    expect(groupByMicroservice(rows).map(({ name, rows: its }) => [name, ...its.map(({ figure }) => figure)])).toEqual([
       ["z", "rate", "time"],
       ["a", "rate"],
     ]);

@@ -11,16 +11,16 @@ export interface RulesDraft {
 export const ensureDraft = (draft: RulesDraft | null, stored: string): RulesDraft => draft ?? { text: stored, known: stored };
 
 /** Moves the errors of a validated text to their lines in the current text. Drops errors in edited lines until the next validation. */
-export function relocateFaults<F extends RuleFault>(faults: readonly F[], checked: string, current: string): F[] {
+export function relocateFaults<F extends RuleFault>(faults: readonly F[], validatedText: string, currentText: string): F[] {
   if (faults.length === 0) return [];
-  const [before, after] = [checked.split("\n"), current.split("\n")];
+  const [before, after] = [validatedText.split("\n"), currentText.split("\n")];
   const maxCommon = Math.min(before.length, after.length);
-  let prefix = 0;
-  while (prefix < maxCommon && before[prefix] === after[prefix]) prefix++;
-  let suffix = 0;
-  while (suffix < maxCommon - prefix && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix++;
+  let commonPrefix = 0;
+  while (commonPrefix < maxCommon && before[commonPrefix] === after[commonPrefix]) commonPrefix++;
+  let commonSuffix = 0;
+  while (commonSuffix < maxCommon - commonPrefix && before.at(-1 - commonSuffix) === after.at(-1 - commonSuffix)) commonSuffix++;
   return faults.flatMap((fault) => {
-    if (fault.line <= prefix) return [fault];
-    return fault.line > before.length - suffix ? [{ ...fault, line: fault.line + after.length - before.length }] : [];
+    if (fault.line <= commonPrefix) return [fault];
+    return fault.line > before.length - commonSuffix ? [{ ...fault, line: fault.line + after.length - before.length }] : [];
   });
 }

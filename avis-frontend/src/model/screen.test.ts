@@ -1,24 +1,24 @@
 import { expect, it } from "vitest";
 import { en } from "../words/en";
 import { columnsOf, gapsOf, rangeOf } from "./curve";
-import { cellValue, shownValue, typedNumber } from "./screen";
+import { formatCell, formatValue, normalizeNumberInput } from "./screen";
 
 it("shows a value as it is, and rounds only decimals", () => {
-  const shown = ["340123450000000017", "190.23750000000001", "123456.78", "0.000012", '"007"', "true", "null", "[1,2]"].map((json) => shownValue(json, undefined, en));
+  const shown = ["340123450000000017", "190.23750000000001", "123456.78", "0.000012", '"007"', "true", "null", "[1,2]"].map((json) => formatValue(json, undefined, en));
   expect(shown).toEqual(["340,123,450,000,000,017", "190.24", "123,457", "0.000012", "007", "on", null, "1, 2"]);
-  expect([shownValue("190", 1, en), shownValue("190.26", 1, en), shownValue("9007199254740993", 1, en)]).toEqual(["190.0", "190.3", "9,007,199,254,740,993.0"]);
+  expect([formatValue("190", 1, en), formatValue("190.26", 1, en), formatValue("9007199254740993", 1, en)]).toEqual(["190.0", "190.3", "9,007,199,254,740,993.0"]);
 });
 
 it("shows a cell exactly, a list without quotes, and a time in the browser's zone", () => {
   const cells = ["001002", 1002, 10.123456, null, false, '["dent","a:b,true"]', '{"id":340123450000000017}', "[sic]", "2026-13-45T00:00Z", new Date(2026, 2, 4, 9, 30).toISOString()];
   const shown = ["001002", "1002", "10.123456", "–", "no", "dent, a:b,true", "id: 340123450000000017", "[sic]", "2026-13-45T00:00Z", "Mar 4, 2026 09:30:00"];
-  expect(cells.map((cell) => cellValue(cell, en))).toEqual(shown);
+  expect(cells.map((cell) => formatCell(cell, en))).toEqual(shown);
 });
 
 it("takes a typed number only if it has one meaning and is within the limits", () => {
-  const typed = ["900", " ９００ ", "1,5", "0,125", "1,500", "1501", "-1", "", "9e2", "1.2.3"].map((text) => typedNumber(text, "0", "1500"));
+  const typed = ["900", " ９００ ", "1,5", "0,125", "1,500", "1501", "-1", "", "9e2", "1.2.3"].map((text) => normalizeNumberInput(text, "0", "1500"));
   expect(typed).toEqual(["900", "900", "1.5", "0.125", null, null, null, null, null, null]);
-  expect(typedNumber("-340123450000000017", "", "")).toBe("-340123450000000017");
+  expect(normalizeNumberInput("-340123450000000017", "", "")).toBe("-340123450000000017");
 });
 
 it("draws no line through a gap in the kanban", () => {

@@ -1,24 +1,24 @@
 import { describe, expect, it } from "vitest";
-import { payloadsOf, rowsOf, summary } from "./metadata";
-import { isEmptySearch, fromLocal, isId, namesLike, queryOf, searchOf, toLocal } from "./search";
+import { payloadsOf, metadataRowsOf, summarizeMetadata } from "./metadata";
+import { isEmptySearch, fromDateTimeInput, isKanbanId, matchingNames, toSearchQuery, parseKanbanSearch, toDateTimeInput } from "./search";
 
 describe("a search", () => {
   it("is the same in the address and in the call", () => {
-    const search = searchOf("service=a%26b&text=%20x%20&other=1");
+    const search = parseKanbanSearch("service=a%26b&text=%20x%20&other=1");
     expect(search).toEqual({ text: "x", service: "a&b", key: "", from: "", to: "" });
-    expect(queryOf(search)).toBe("text=x&service=a%26b");
-    expect(searchOf(queryOf(search))).toEqual(search);
-    expect(isEmptySearch(searchOf(""))).toBe(true);
+    expect(toSearchQuery(search)).toBe("text=x&service=a%26b");
+    expect(parseKanbanSearch(toSearchQuery(search))).toEqual(search);
+    expect(isEmptySearch(parseKanbanSearch(""))).toBe(true);
   });
 
   it("has times that mean the same everywhere", () => {
-    expect(fromLocal(toLocal("2026-12-20T09:15:00.000Z"))).toBe("2026-12-20T09:15:00.000Z");
-    expect([toLocal("x"), fromLocal("")]).toEqual(["", ""]);
+    expect(fromDateTimeInput(toDateTimeInput("2026-12-20T09:15:00.000Z"))).toBe("2026-12-20T09:15:00.000Z");
+    expect([toDateTimeInput("x"), fromDateTimeInput("")]).toEqual(["", ""]);
   });
 
   it("knows an id", () => {
-    expect(isId(" 01a292c2-b954-7b45-abc5-ea0b9a21658d")).toBe(true);
-    expect(isId("01a292c2")).toBe(false);
+    expect(isKanbanId(" 01a292c2-b954-7b45-abc5-ea0b9a21658d")).toBe(true);
+    expect(isKanbanId("01a292c2")).toBe(false);
   });
 });
 
@@ -26,19 +26,19 @@ describe("metadata", () => {
   const metadata = { rates: { "cpu.busy": 0.9047619047619048, list: [1, 2] }, name: "a", "aion-payloads": { image: { bytes: 5, in: "cache" }, bad: 1 } };
 
   it("stands in lines, with values of others below them", () => {
-    expect(rowsOf(metadata).rows.slice(0, 4).map(({ name, depth }) => [name, depth])).toEqual([
+    expect(metadataRowsOf(metadata).rows.slice(0, 4).map(({ name, depth }) => [name, depth])).toEqual([
       ["rates", 0],
       ["cpu.busy", 1],
       ["list", 1],
       ["name", 0],
     ]);
     const many = Object.fromEntries(Array.from({ length: 5_000 }, (_, index) => [`k${index}`, index]));
-    expect(rowsOf(many)).toMatchObject({ more: true, rows: { length: 100 } });
+    expect(metadataRowsOf(many)).toMatchObject({ hasMore: true, rows: { length: 100 } });
   });
 
   it("is short in a list", () => {
-    expect(summary(metadata)).toBe("cpu.busy 0.90476, list [1,2], name a");
-    expect(summary({ text: "x".repeat(9_000) }).length).toBeLessThan(200);
+    expect(summarizeMetadata(metadata)).toBe("cpu.busy 0.90476, list [1,2], name a");
+    expect(summarizeMetadata({ text: "x".repeat(9_000) }).length).toBeLessThan(200);
   });
 
   it("names payloads", () => {
@@ -48,6 +48,6 @@ describe("metadata", () => {
 });
 
 it("finds a service by its whole name before those whose names contain it", () => {
-  expect(namesLike(" Press", ["compress", "press-2", "camera", "press"])).toEqual(["press", "press-2", "compress"]);
-  expect(namesLike("", ["press"])).toEqual([]);
+  expect(matchingNames(" Press", ["compress", "press-2", "camera", "press"])).toEqual(["press", "press-2", "compress"]);
+  expect(matchingNames("", ["press"])).toEqual([]);
 });

@@ -1,7 +1,7 @@
-import { plantIso, typedTime } from "../words/plantTime";
+import { toPlantIso, parseLocalInput } from "../words/plantTime";
 
 /** A search in the kanban log, as stored in the URL. An empty field means no condition. */
-export interface Search {
+export interface KanbanSearch {
   text: string;
   service: string;
   key: string;
@@ -11,7 +11,7 @@ export interface Search {
 }
 
 /** A search in the microservices' log lines. */
-export interface LineSearch extends Omit<Search, "key"> {
+export interface LineSearch extends Omit<KanbanSearch, "key"> {
   /** The instance number. */
   number: string;
   /** The minimum level. */
@@ -27,36 +27,36 @@ const parserFor = <Name extends Field>(names: readonly Name[]) => (query: string
   return Object.fromEntries(names.map((name) => [name, (params.get(name) ?? "").trim()])) as Record<Name, string>;
 };
 
-export const searchOf: (query: string) => Search = parserFor(["text", "service", "key", "from", "to"]);
-export const lineSearchOf: (query: string) => LineSearch = parserFor(["text", "service", "number", "level", "from", "to"]);
+export const parseKanbanSearch: (query: string) => KanbanSearch = parserFor(["text", "service", "key", "from", "to"]);
+export const parseLineSearch: (query: string) => LineSearch = parserFor(["text", "service", "number", "level", "from", "to"]);
 
 /** Builds the query string for the URL and the API. The field order is fixed, so equal searches give equal strings. */
-export function queryOf(search: Conditions): string {
+export function toSearchQuery(search: Conditions): string {
   const params = new URLSearchParams();
   for (const field of FIELDS) if (search[field]) params.set(field, search[field]);
   return params.toString();
 }
 
-export const isEmptySearch = (search: Conditions) => queryOf(search) === "";
+export const isEmptySearch = (search: Conditions) => toSearchQuery(search) === "";
 
 /** Converts a UTC time from the URL to the value of an `<input type="datetime-local">`, in the plant's time zone. */
-export function toLocal(iso: string): string {
+export function toDateTimeInput(iso: string): string {
   const at = new Date(iso);
   if (Number.isNaN(at.getTime())) return "";
-  return plantIso(at.getTime()).slice(0, 16);
+  return toPlantIso(at.getTime()).slice(0, 16);
 }
 
-export function fromLocal(local: string): string {
-  const at = new Date(typedTime(local));
+export function fromDateTimeInput(local: string): string {
+  const at = new Date(parseLocalInput(local));
   return Number.isNaN(at.getTime()) ? "" : at.toISOString();
 }
 
 /** Returns whether the text is a kanban id, which is opened directly instead of being searched for. */
-export const isId = (text: string) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text.trim());
+export const isKanbanId = (text: string) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text.trim());
 
 /** Returns the names that contain a text, ignoring case. An exact match comes first, and then prefix matches. */
-export function namesLike(text: string, names: readonly string[]): string[] {
-  const wanted = text.trim().toLowerCase();
-  const rank = (name: string) => (name.toLowerCase() === wanted ? 0 : name.toLowerCase().startsWith(wanted) ? 1 : 2);
-  return wanted ? names.filter((name) => name.toLowerCase().includes(wanted)).sort((one, other) => rank(one) - rank(other)) : [];
+export function matchingNames(text: string, names: readonly string[]): string[] {
+  const searchText = text.trim().toLowerCase();
+  const rank = (name: string) => (name.toLowerCase() === searchText ? 0 : name.toLowerCase().startsWith(searchText) ? 1 : 2);
+  return searchText ? names.filter((name) => name.toLowerCase().includes(searchText)).sort((a, b) => rank(a) - rank(b)) : [];
 }

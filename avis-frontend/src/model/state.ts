@@ -7,42 +7,42 @@ export type StateKind = "running" | "starting" | "waiting" | "asleep" | "retry" 
  * The problems of an instance other than being down: it keeps crashing, handles nothing, can't reach its remote system, can't evaluate its
  * rule, or was removed with kanban still queued.
  */
-export type Trouble = "crashing" | "stuck" | "outage" | "cant-judge" | "removed";
+export type InstanceTrouble = "crashing" | "stuck" | "outage" | "cant-judge" | "removed";
 
 /** A state, with the details that are shown next to its icon. */
-export interface State {
+export interface DisplayState {
   kind: StateKind;
   /** The time of the next attempt or run, or of the last state change, in epoch milliseconds. */
   at: number | null;
   /** Whether `at` is the next attempt or the last state change. */
-  time: "next" | "since" | null;
+  timeKind: "next" | "since" | null;
   /** AION's explanation, or empty. */
   reason: string;
-  trouble?: Trouble | undefined;
+  trouble?: InstanceTrouble | undefined;
 }
 
-const INSTANCE_ALERTS = new Set(["down", "crashing", "outage", "cant-judge"]);
+const INSTANCE_ALERT_CODES = new Set(["down", "crashing", "outage", "cant-judge"]);
 
-const time = (iso: string | null | undefined) => (iso ? Date.parse(iso) : null);
+const parseTime = (iso: string | null | undefined) => (iso ? Date.parse(iso) : null);
 
 /** Maps an instance's reported state, without regard to health alerts. */
-function reportedState(instance: Instance): State {
+function reportedState(instance: Instance): DisplayState {
   const { state, mode, reason, failures, stuck } = instance;
-  const since = time(instance.since);
-  const next = time(instance.nextTry);
-  const ended = time(instance.lastExit?.at);
-  const toState = (kind: StateKind, at: number | null = since, meaning: "next" | "since" = "since"): State => ({
+  const since = parseTime(instance.since);
+  const nextTryAt = parseTime(instance.nextTry);
+  const exitedAt = parseTime(instance.lastExit?.at);
+  const toState = (kind: StateKind, at: number | null = since, timeKind: "next" | "since" = "since"): DisplayState => ({
     kind,
     at,
-    time: at === null ? null : meaning,
+    timeKind: at === null ? null : timeKind,
     reason,
   });
   switch (state) {
     case "failed":
     case "no-command":
-      return toState("failed", since ?? ended);
+      return toState("failed", since ?? exitedAt);
     case "backing-off":
-      return toState("retry", next, "next");
+      return toState("retry", nextTryAt, "next");
     case "draining":
       // The instance was removed from services.yml. Without a start time, nothing runs that could empty its queue.
       return since === null ? { ...toState("retry"), trouble: "removed" } : toState("draining");
@@ -50,11 +50,11 @@ function reportedState(instance: Instance): State {
       return toState("ended");
     case "waiting":
       if (mode === "on-demand") return toState("asleep");
-      if (mode === "interval" && failures > 0) return toState("retry", next, "next");
-      return next === null ? toState("waiting") : toState("waiting", next, "next");
+      if (mode === "interval" && failures > 0) return toState("retry", nextTryAt, "next");
+      return nextTryAt === null ? toState("waiting") : toState("waiting", nextTryAt, "next");
     case "starting":
     case "running":
-      return stuck ? { ...toState("retry", time(stuck.since)), trouble: "stuck" } : toState(state);
+      return stuck ? { ...toState("retry", parseTime(stuck.since)), trouble: "stuck" } : toState(state);
   }
 }
 
@@ -62,9 +62,9 @@ function reportedState(instance: Instance): State {
  * Returns an instance's state, refined by the device's health alerts. If an alert affects only some of a service's instances, it names only
  * the worst instance, and applies only to that instance.
  */
-export function stateOf(service: Service, instance: Instance, troubles: readonly DeviceTrouble[] | null): State {
+export function stateOfInstance(service: Service, instance: Instance, troubles: readonly DeviceTrouble[] | null): DisplayState {
   const state = reportedState(instance);
-  const trouble = troubles?.find(({ worker, subject, code }) => !worker && subject === service.name && INSTANCE_ALERTS.has(code));
+  const trouble = troubles?.find(({ worker, subject, code }) => !worker && subject === service.name && INSTANCE_ALERT_CODES.has(code));
   const { number, affected = 1, instances = service.instances.length } = trouble?.figures ?? {};
   if (affected < instances && number !== instance.number) return state;
   switch (trouble?.code) {
@@ -80,21 +80,21 @@ export function stateOf(service: Service, instance: Instance, troubles: readonly
 }
 
 /** The states, most important first. */
-const BY_SEVERITY: StateKind[] = ["failed", "retry", "starting", "draining", "running", "waiting", "ended", "asleep", "away", "stale"];
+const STATES_BY_SEVERITY: StateKind[] = ["failed", "retry", "starting", "draining", "running", "waiting", "ended", "asleep", "away", "stale"];
 
-export interface ServiceState extends State {
+export interface ServiceState extends DisplayState {
   /** The number of instances, including concurrent copies. */
-  instances: number;
+  instanceCount: number;
 }
 
 /** Returns a service's state, which is the worst state of its instances. */
 export function stateOfService(service: Service, troubles: readonly DeviceTrouble[] | null): ServiceState {
-  const states = service.instances.map((instance) => stateOf(service, instance, troubles));
-  const [worst] = [...states].sort((one, other) => BY_SEVERITY.indexOf(one.kind) - BY_SEVERITY.indexOf(other.kind));
-  return { ...(worst ?? { kind: "waiting", at: null, time: null, reason: "" }), instances: states.length };
+  const states = service.instances.map((instance) => stateOfInstance(service, instance, troubles));
+  const [worst] = [...states].sort((a, b) => STATES_BY_SEVERITY.indexOf(a.kind) - STATES_BY_SEVERITY.indexOf(b.kind));
+  return { ...(worst ?? { kind: "waiting", at: null, timeKind: null, reason: "" }), instanceCount: states.length };
 }
 
-export const inTrouble = (kind: StateKind) => kind === "failed" || kind === "retry";
+export const isInTrouble = (kind: StateKind) => kind === "failed" || kind === "retry";
 
 /** Returns whether a service has an input queue. Without one, its instances report no queue length. */
-export const takesKanban = ({ instances }: Service) => instances.some(({ waiting }) => waiting !== null);
+export const hasInputQueue = ({ instances }: Service) => instances.some(({ waiting }) => waiting !== null);

@@ -1,11 +1,11 @@
 import type { Show, ShowItem, ShowReading, ShowRepeat, ShowThing } from "@aion/page";
 import { acknowledgingSince, byUrgency, isActive, urgencyOf } from "./alarms";
 
-type Entry = Show["items"][number];
+type ScreenEntry = Show["items"][number];
 
 /** Returns whether a dashboard entry repeats its items as one tile or row per "thing", such as a machine. */
-export const isRepeat = (item: Entry): item is ShowRepeat => item.kind === "tiles" || item.kind === "rows";
-export const isReading = (item: Entry): item is ShowReading => item.kind === "value" || item.kind === "curve";
+export const isRepeat = (item: ScreenEntry): item is ShowRepeat => item.kind === "tiles" || item.kind === "rows";
+export const isReading = (item: ScreenEntry): item is ShowReading => item.kind === "value" || item.kind === "curve";
 
 /** Combines the items of a `tiles` or `rows` entry with the values of one tile or row. */
 export const itemsOf = ({ items }: ShowRepeat, { states }: ShowThing): ShowItem[] => items.map((item, index) => ({ ...item, ...states[index] }));
@@ -25,47 +25,47 @@ export function silentSince({ states, tags = [] }: ShowThing): number | null {
  * Returns a tile's style: `raised` (filled) for an unacknowledged alarm, `seen` (outlined) for an acknowledged or low-priority one, `old`
  * while offline or silent, and otherwise `well`.
  */
-export function styleOf(thing: ShowThing, live: boolean): "raised" | "seen" | "old" | "well" {
-  if (!live) return "old";
-  const active = thing.alarms.filter(isActive);
-  if (active.length > 0) return active.some(({ seen, priority }) => !seen && priority !== "low") ? "raised" : "seen";
+export function styleOf(thing: ShowThing, isOnline: boolean): "raised" | "seen" | "old" | "well" {
+  if (!isOnline) return "old";
+  const activeAlarms = thing.alarms.filter(isActive);
+  if (activeAlarms.length > 0) return activeAlarms.some(({ seen, priority }) => !seen && priority !== "low") ? "raised" : "seen";
   return silentSince(thing) === null ? "well" : "old";
 }
 
-const names = new Intl.Collator("en", { numeric: true });
-export const byName = (one: string, other: string) => names.compare(one, other);
+const nameCollator = new Intl.Collator("en", { numeric: true });
+export const byName = (a: string, b: string) => nameCollator.compare(a, b);
 
 /** Sorts tiles by name (m2 before m10), so that they keep their place. Sorts rows by their most urgent alarm first. */
 export function sortThings({ kind, things }: ShowRepeat, now: number) {
   // Ignore the latest acknowledgements for now, so that no row moves under the user's finger.
   const frozenSince = acknowledgingSince(things.flatMap(({ alarms }) => alarms), now);
   const rankOf = ({ alarms }: ShowThing) => Math.min(Number.MAX_SAFE_INTEGER, ...alarms.map((alarm) => urgencyOf(alarm, frozenSince)));
-  return [...things].sort((one, other) => (kind === "rows" && rankOf(one) - rankOf(other)) || byName(one.name, other.name));
+  return [...things].sort((a, b) => (kind === "rows" && rankOf(a) - rankOf(b)) || byName(a.name, b.name));
 }
 
 /** Returns the most urgent alarm of a tile or row. */
 export function mostUrgentAlarm({ alarms }: ShowThing, now: number) {
   const frozenSince = acknowledgingSince(alarms, now);
   // Break ties by id, because the server's order changes immediately with an acknowledgement.
-  return [...alarms].sort((one, other) => byUrgency(one, other, frozenSince) || byName(one.id, other.id))[0];
+  return [...alarms].sort((a, b) => byUrgency(a, b, frozenSince) || byName(a.id, b.id))[0];
 }
 
 /** Returns the ids of the unacknowledged alarms on a screen: in its lists, and in the opened tile or else in all tiles and rows. */
-export function unacknowledgedIds({ alarms = [], inactive = [], items }: Show, opened?: ShowThing): string[] {
-  const things = opened ? [opened] : items.filter(isRepeat).flatMap(({ things }) => things);
-  const shown = [...[...alarms, ...inactive].filter(({ thing }) => !thing), ...things.flatMap((thing) => thing.alarms)];
-  return [...new Set(shown.filter(({ seen, shelved }) => !seen && !shelved).map(({ id }) => id))];
+export function unacknowledgedIds({ alarms = [], inactive = [], items }: Show, openedThing?: ShowThing): string[] {
+  const things = openedThing ? [openedThing] : items.filter(isRepeat).flatMap(({ things }) => things);
+  const shownAlarms = [...[...alarms, ...inactive].filter(({ thing }) => !thing), ...things.flatMap((thing) => thing.alarms)];
+  return [...new Set(shownAlarms.filter(({ seen, shelved }) => !seen && !shelved).map(({ id }) => id))];
 }
 
 /** Returns the URL fragment that opens one tile or row of the entry at `index`. */
-export const toThing = (index: number, name: string) => `#${new URLSearchParams({ [index]: name })}`;
+export const thingUrl = (index: number, name: string) => `#${new URLSearchParams({ [index]: name })}`;
 
-/** Parses a fragment from `toThing`. Returns null if the screen has no such tile or row. */
-export function openedThing(hash: string, items: readonly Entry[]) {
-  const [[place, name] = []] = new URLSearchParams(hash.slice(1));
-  const index = Number(place);
+/** Parses a fragment from `thingUrl`. Returns null if the screen has no such tile or row. */
+export function findOpenedThing(hash: string, items: readonly ScreenEntry[]) {
+  const [[indexText, name] = []] = new URLSearchParams(hash.slice(1));
+  const index = Number(indexText);
   const repeat = items[index];
   if (!repeat || !isRepeat(repeat)) return null;
-  const thing = repeat.things.find((one) => one.name === name);
+  const thing = repeat.things.find((candidate) => candidate.name === name);
   return thing ? { index, repeat, thing } : null;
 }

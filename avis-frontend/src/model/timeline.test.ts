@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Hop, Parked, Service } from "../api/records";
-import { bottleneckOf, millis, ticksOf, timelineOf } from "./timeline";
+import { bottleneckOf, parsePreciseTime, ticksOf, timelineOf } from "./timeline";
 
 const time = (ms: number) => `2026-12-20T09:00:00.${String(Math.round(ms * 1_000)).padStart(6, "0")}Z`;
 
@@ -28,11 +28,11 @@ const service = (name: string, nextService: Record<string, string[]> = {}): Serv
 const SERVICES = [service("camera", { default: ["detector"], alert: ["siren", "log@office"] }), service("detector", { default: ["recorder"] }), service("recorder")];
 const trace = (...hops: Hop[]) => ({ flow: "a", hops, complete: true });
 
-const NOW = millis("2026-12-20T09:00:04Z");
+const NOW = parsePreciseTime("2026-12-20T09:00:04Z");
 
 describe("the timeline of a flow", () => {
   it("keeps microseconds, which Date.parse drops", () => {
-    expect(millis("2026-12-20T09:00:00.008056Z") - Date.parse("2026-12-20T09:00:00Z")).toBeCloseTo(8.056, 3);
+    expect(parsePreciseTime("2026-12-20T09:00:00.008056Z") - Date.parse("2026-12-20T09:00:00Z")).toBeCloseTo(8.056, 3);
   });
 
   it("parts waiting from work", () => {
@@ -40,24 +40,24 @@ describe("the timeline of a flow", () => {
     expect(line.steps[1]).toMatchObject({ parent: 0 });
     expect(line.steps[1]?.wait?.to).toBeCloseTo(21, 2);
     expect(line.steps[1]?.work.to).toBeCloseTo(163, 2);
-    expect(line.length).toBeCloseTo(173, 2);
-    expect(line.open).toEqual([]);
-    expect(bottleneckOf(line)).toMatchObject({ service: "detector", waits: false });
+    expect(line.durationMs).toBeCloseTo(173, 2);
+    expect(line.unhandled).toEqual([]);
+    expect(bottleneckOf(line)).toMatchObject({ service: "detector", isWait: false });
   });
 
   it("says where it is now", () => {
     const sent = trace(hop("a", "camera", [], 0, null, "alert"));
-    expect(timelineOf(sent, SERVICES, [], NOW).open).toEqual([{ parent: 0, service: "siren", parked: null, at: 4_000 }]);
-    expect(timelineOf(trace(hop("a", "(by hand)", [], 0, null)), SERVICES, [], NOW).open).toMatchObject([{ parent: 0, service: "" }]);
+    expect(timelineOf(sent, SERVICES, [], NOW).unhandled).toEqual([{ parent: 0, service: "siren", parked: null, at: 4_000 }]);
+    expect(timelineOf(trace(hop("a", "(by hand)", [], 0, null)), SERVICES, [], NOW).unhandled).toMatchObject([{ parent: 0, service: "" }]);
     // An unknown key takes the way of `default`.
-    expect(timelineOf(trace(hop("a", "camera", [], 0, null, "other")), SERVICES, [], NOW).open).toMatchObject([{ service: "detector" }]);
+    expect(timelineOf(trace(hop("a", "camera", [], 0, null, "other")), SERVICES, [], NOW).unhandled).toMatchObject([{ service: "detector" }]);
   });
 
   it("ends where a kanban was given up, also without the log", () => {
     const parked = { id: "a", queue: "dead", service: "detector", from: "", at: time(500), trail: { id: "a", flow: "a" } } as Parked;
     const line = timelineOf(trace(hop("a", "camera", [], 0, null)), SERVICES, [parked], NOW);
-    expect(line).toMatchObject({ length: 500, open: [{ parent: 0, service: "detector", parked, at: 500 }] });
-    expect(timelineOf(trace(), SERVICES, [parked], NOW)).toMatchObject({ steps: [], open: [{ parent: null }] });
+    expect(line).toMatchObject({ durationMs: 500, unhandled: [{ parent: 0, service: "detector", parked, at: 500 }] });
+    expect(timelineOf(trace(), SERVICES, [parked], NOW)).toMatchObject({ steps: [], unhandled: [{ parent: null }] });
   });
 
   it("does not run backwards where two clocks disagree", () => {
@@ -84,12 +84,12 @@ describe("a kanban that was given up", () => {
   const lineOf = (...hops: Hop[]) => timelineOf(trace(first, ...hops), SERVICES, [], NOW);
 
   it("waits from the moment when somebody sent it again", () => {
-    expect(lineOf(byHand("sent-again")).open).toMatchObject([{ parent: 1, service: "detector" }]);
+    expect(lineOf(byHand("sent-again")).unhandled).toMatchObject([{ parent: 1, service: "detector" }]);
     const { steps } = lineOf(byHand("sent-again"), { ...hop("b", "detector", ["a"], 905, [902, 905]), hopMs: 2 });
     expect(steps).toMatchObject([{}, { parent: null }, { parent: 1, wait: { from: 900, to: 902 } }]);
   });
 
   it("is not on its way once somebody has dropped it", () => {
-    expect(lineOf(byHand("dropped")).open).toEqual([]);
+    expect(lineOf(byHand("dropped")).unhandled).toEqual([]);
   });
 });

@@ -1,10 +1,10 @@
 import { afterEach, expect, it } from "vitest";
 import { ja } from "../words/ja";
-import { plantIso, setTimeZone, typedTime } from "../words/plantTime";
-import { textOf } from "./alarms";
+import { toPlantIso, setTimeZone, parseLocalInput } from "../words/plantTime";
+import { alarmText } from "./alarms";
 import { timeTicks, valueAxis } from "./axes";
-import { pastAlarms } from "./pastAlarms";
-import { csvPage, machineOf, zoomAndPan, rangeIn, timesFor, toAlarmTrend, parseTrendAddress } from "./trend";
+import { toPastAlarms } from "./pastAlarms";
+import { csvPage, machineOf, zoomAndPan, timeRangeOf, toTimeParams, alarmTrendUrl, parseTrendParams } from "./trend";
 import { nextPart, pointAt, runsOf, statesOf, statisticsOf, withPart } from "./trendLine";
 
 const point = (at: number, mean: number, more = {}) => ({ at, min: mean, mean, max: mean, gap: false, ...more });
@@ -14,15 +14,15 @@ afterEach(() => setTimeZone(undefined));
 
 it("opens an alarm's tag 15 minutes before it, whatever the names contain", () => {
   const tag = { service: "plcs", by: "machine.name", thing: "炉 #1&2", field: "a=b?" };
-  expect(parseTrendAddress(toAlarmTrend({ ...tag, raised: 1_000_000 }))).toMatchObject({ ...tag, second: "", from: 100_000, to: 1_900_000 });
-  expect(parseTrendAddress("#0=plc-07")).toBeNull();
+  expect(parseTrendParams(alarmTrendUrl({ ...tag, raised: 1_000_000 }))).toMatchObject({ ...tag, second: "", from: 100_000, to: 1_900_000 });
+  expect(parseTrendParams("#0=plc-07")).toBeNull();
 });
 
 it("zooms around a place, and follows the present when it reaches it", () => {
   const times = { from: 100_000, to: 200_000 };
-  expect(timesFor(zoomAndPan(times, 0.5, 0.5), 900_000)).toEqual({ from: 125_000, to: 175_000, span: 0 });
-  expect(rangeIn(timesFor(zoomAndPan(times, 0.5, 1), 200_000), 900_000)).toEqual({ from: 850_000, to: 900_000 });
-  expect(timesFor(zoomAndPan(times, 1, 0.5, 0.5), 220_000)).toEqual({ from: 0, to: 0, span: 100_000 });
+  expect(toTimeParams(zoomAndPan(times, 0.5, 0.5), 900_000)).toEqual({ from: 125_000, to: 175_000, span: 0 });
+  expect(timeRangeOf(toTimeParams(zoomAndPan(times, 0.5, 1), 200_000), 900_000)).toEqual({ from: 850_000, to: 900_000 });
+  expect(toTimeParams(zoomAndPan(times, 1, 0.5, 0.5), 220_000)).toEqual({ from: 0, to: 0, span: 100_000 });
 });
 
 it("reads the rest of a range, then its newest minute, and later all of it again", () => {
@@ -45,26 +45,26 @@ it("weighs a mean by readings, or by time if values hold, and shows nothing in a
 });
 
 it.each([[29.8, 104.6], [0, 0], [-5, -5], [4_294_967_290, 4_294_967_295], [0, 3.4e38], [-1e300, 1e300], [1e-9, 3e-9], [2 ** 63, 2 ** 63 + 2_048], [0.1, 0.7]])("has an axis for %d to %d", (low, high) => {
-  const { labels, placeOf } = valueAxis([low, high], "en");
+  const { labels, fractionOf } = valueAxis([low, high], "en");
   expect(new Set(labels).size).toBe(6);
-  expect(placeOf(low)).toBeGreaterThanOrEqual(0);
-  expect(placeOf(high)).toBeLessThanOrEqual(1);
+  expect(fractionOf(low)).toBeGreaterThanOrEqual(0);
+  expect(fractionOf(high)).toBeLessThanOrEqual(1);
 });
 
 it("tells the two halves of a repeated hour apart, and has round times in any zone", () => {
-  const labels = (from: string, to: string) => timeTicks({ from: typedTime(from), to: typedTime(to, true) }, 4).ticks.map((at) => ja.format.clock(at, at));
+  const labels = (from: string, to: string) => timeTicks({ from: parseLocalInput(from), to: parseLocalInput(to, true) }, 4).ticks.map((at) => ja.format.timeOrDate(at, at));
   setTimeZone("Europe/Berlin");
   expect(labels("2026-10-25T01:00", "2026-10-25T03:00")).toEqual(["01:00", "02:00 +02:00", "02:00 +01:00", "03:00"]);
   expect(labels("2026-03-29T01:00", "2026-03-29T05:00")).toEqual(["01:00", "03:00", "04:00", "05:00"]);
-  expect(plantIso(typedTime("2026-10-25T02:30", true))).toBe("2026-10-25T02:30:00.000+01:00");
+  expect(toPlantIso(parseLocalInput("2026-10-25T02:30", true))).toBe("2026-10-25T02:30:00.000+01:00");
   setTimeZone("America/St_Johns");
   expect(labels("2026-01-01T22:10", "2026-01-02T01:10")).toEqual(["23:00", "00:00", "01:00"]);
-  expect(plantIso(Date.parse("2026-01-01T12:00Z"))).toBe("2026-01-01T08:30:00.000-03:30");
+  expect(toPlantIso(Date.parse("2026-01-01T12:00Z"))).toBe("2026-01-01T08:30:00.000-03:30");
 });
 
 it("joins the events of an alarm, and puts a late one at the time of its readings", () => {
   const event = (state: "raised" | "cleared", since: number, at: number, raised: number, value: string) => ({ id: "", service: "limits", by: "a", text: "", user: "", reason: "", state, since, at, trend: { service: "plcs", by: "", thing: "a", field: "heat", raised, value } });
-  expect(pastAlarms([event("cleared", 50, 60, 50, "70"), event("raised", 50, 50, 50, "95"), event("cleared", 90, 90, 20, "1"), event("raised", 90, 90, 10, "99"), event("cleared", 5, 7, 5, "3")])).toMatchObject([
+  expect(toPastAlarms([event("cleared", 50, 60, 50, "70"), event("raised", 50, 50, 50, "95"), event("cleared", 90, 90, 20, "1"), event("raised", 90, 90, 10, "99"), event("cleared", 5, 7, 5, "3")])).toMatchObject([
     { since: 50, until: 60, value: "95" },
     { since: 10, until: 20, value: "99" },
     { since: 5, until: 7, value: "" },
@@ -84,7 +84,7 @@ it("writes names as text and numbers as numbers", () => {
 });
 
 it("translates the default text of an alarm, and leaves a user's own", () => {
-  expect(textOf({ text: "p1, heat is below -0.5", by: "p1, heat, trip" }, ja)).toBe("p1, heat が下限 -0.5 未満");
-  expect(textOf({ text: "No kanban for 30s", by: "f07" }, ja)).toBe("30s の間かんばんが届いていません (f07)");
-  expect(textOf({ text: "Pressure is above 180", by: "" }, ja)).toBe("Pressure is above 180");
+  expect(alarmText({ text: "p1, heat is below -0.5", by: "p1, heat, trip" }, ja)).toBe("p1, heat が下限 -0.5 未満");
+  expect(alarmText({ text: "No kanban for 30s", by: "f07" }, ja)).toBe("30s の間かんばんが届いていません (f07)");
+  expect(alarmText({ text: "Pressure is above 180", by: "" }, ja)).toBe("Pressure is above 180");
 });

@@ -1,6 +1,6 @@
 import type { MachineName, ShowAlarm, TagFacts, Trend, TrendQuestion } from "@aion/page";
-import { plantIso } from "../words/plantTime";
-import { HOUR } from "./curve";
+import { toPlantIso } from "../words/plantTime";
+import { HOUR_MS } from "./curve";
 
 export type TimeRange = Pick<Trend, "from" | "to">;
 
@@ -9,45 +9,45 @@ export type TimeRange = Pick<Trend, "from" | "to">;
  * `third` and `fourth`. `thing` names the machine, and `by` is the field by which a dashboard groups its machines, if any. If `to` is
  * absent or 0, the chart shows the latest `span` milliseconds.
  */
-export type TrendAddress = TrendQuestion & { second?: string; third?: string; fourth?: string; span?: number };
+export type TrendParams = TrendQuestion & { second?: string; third?: string; fourth?: string; span?: number };
 
-const PREFIX = "#trend?";
-const MARGIN = HOUR / 4;
-const [MIN_SPAN, MAX_SPAN] = [2_000, 31 * 24 * HOUR];
+const HASH_PREFIX = "#trend?";
+const CONTEXT_MS = HOUR_MS / 4;
+const [MIN_SPAN_MS, MAX_SPAN_MS] = [2_000, 31 * 24 * HOUR_MS];
 
-export const queryOf = (parameters: object) => new URLSearchParams(Object.entries(parameters).flatMap(([name, value]) => (value ? [[name, String(value)]] : []))).toString();
+export const toQueryString = (parameters: object) => new URLSearchParams(Object.entries(parameters).flatMap(([name, value]) => (value ? [[name, String(value)]] : []))).toString();
 
-export const toTrend = (address: TrendAddress) => PREFIX + queryOf(address);
+export const trendUrl = (params: TrendParams) => HASH_PREFIX + toQueryString(params);
 
-export const rangeAround = (at: number) => ({ from: at - MARGIN, to: at + MARGIN });
+export const rangeAround = (at: number) => ({ from: at - CONTEXT_MS, to: at + CONTEXT_MS });
 
 /** Returns the link to the trend around the time when an alarm was raised. */
-export const toAlarmTrend = ({ raised, service, by, thing, field }: NonNullable<ShowAlarm["trend"]>) => toTrend({ service, by, thing, field, ...rangeAround(raised) });
+export const alarmTrendUrl = ({ raised, service, by, thing, field }: NonNullable<ShowAlarm["trend"]>) => trendUrl({ service, by, thing, field, ...rangeAround(raised) });
 
 const parseTime = (text = "") => (/^\d{1,14}$/.test(text) ? Number(text) : 0);
 
 /** Parses a trend's URL fragment. Returns null for any other fragment. */
-export function parseTrendAddress(hash: string): TrendAddress | null {
-  const { service, field, by = "", thing = "", second = "", third = "", fourth = "", span, from, to } = Object.fromEntries(new URLSearchParams(hash.slice(PREFIX.length)));
-  return hash.startsWith(PREFIX) && service && field ? { service, by, thing, field, second, third, fourth, span: parseTime(span), from: parseTime(from), to: parseTime(to) } : null;
+export function parseTrendParams(hash: string): TrendParams | null {
+  const { service, field, by = "", thing = "", second = "", third = "", fourth = "", span, from, to } = Object.fromEntries(new URLSearchParams(hash.slice(HASH_PREFIX.length)));
+  return hash.startsWith(HASH_PREFIX) && service && field ? { service, by, thing, field, second, third, fourth, span: parseTime(span), from: parseTime(from), to: parseTime(to) } : null;
 }
 
 /** Converts a tag name to its field name in a reading, such as `DB1.temp` to `DB1_temp`. Must match Limit.java. */
 export const fieldOf = (tag: string) => tag.replace(/[.{}?]/g, "_").replaceAll('"', "");
 
-export const fieldsOf = ({ field, second = "", third = "", fourth = "" }: TrendAddress) => [...new Set([field, second, third, fourth])].filter(Boolean);
+export const fieldsOf = ({ field, second = "", third = "", fourth = "" }: TrendParams) => [...new Set([field, second, third, fourth])].filter(Boolean);
 
-export const withFields = ([field = "", second = "", third = "", fourth = ""]: string[]) => ({ field, second, third, fourth });
+export const toFieldParams = ([field = "", second = "", third = "", fourth = ""]: string[]) => ({ field, second, third, fourth });
 
-const clampSpan = (span: number) => Math.round(Math.min(MAX_SPAN, Math.max(MIN_SPAN, span)));
+const clampSpan = (span: number) => Math.round(Math.min(MAX_SPAN_MS, Math.max(MIN_SPAN_MS, span)));
 
-export function rangeIn({ from, to, span }: Pick<TrendAddress, "from" | "to" | "span">, now: number): TimeRange {
+export function timeRangeOf({ from, to, span }: Pick<TrendParams, "from" | "to" | "span">, now: number): TimeRange {
   const end = to ? Math.min(to, now) : now;
-  return { from: end - clampSpan(from && to ? to - from : span || HOUR / 2), to: end };
+  return { from: end - clampSpan(from && to ? to - from : span || HOUR_MS / 2), to: end };
 }
 
 /** Converts a time range to URL parameters. A range that reaches the present becomes a `span`, so that the chart keeps scrolling. */
-export const timesFor = ({ from, to }: TimeRange, now: number) => (to >= now ? { from: 0, to: 0, span: clampSpan(to - from) } : { from: Math.round(from), to: Math.round(to), span: 0 });
+export const toTimeParams = ({ from, to }: TimeRange, now: number) => (to >= now ? { from: 0, to: 0, span: clampSpan(to - from) } : { from: Math.round(from), to: Math.round(to), span: 0 });
 
 /** Zooms by `factor` around a position from 0 (left) to 1 (right), and then pans by the fraction `shift` of the width. */
 export function zoomAndPan({ from, to }: TimeRange, factor: number, anchor: number, shift = 0): TimeRange {
@@ -56,7 +56,7 @@ export function zoomAndPan({ from, to }: TimeRange, factor: number, anchor: numb
   return { from: end - span, to: end };
 }
 
-export const limitsOf = ({ limits }: TagFacts, side: "low" | "high") => [...new Set(limits.flatMap((limit) => limit[side] ?? []))].sort((one, other) => one - other);
+export const limitsOf = ({ limits }: TagFacts, side: "low" | "high") => [...new Set(limits.flatMap((limit) => limit[side] ?? []))].sort((a, b) => a - b);
 
 /** Returns the machine that a kanban comes from, as MachineId.java defines it. */
 export function machineOf(service: string, metadata: Record<string, unknown>): MachineName {
@@ -64,12 +64,12 @@ export function machineOf(service: string, metadata: Record<string, unknown>): M
   return { service, by: "", thing: String(name ?? (unit === undefined ? source : `${source}/${unit}`)) };
 }
 
-export const isBoolean = (state: unknown) => state === "true" || state === "false";
+export const isBooleanState = (state: unknown) => state === "true" || state === "false";
 
 export const CSV_HEADER = "\uFEFFtime,machine,tag,value,unit";
 
 /** Quotes a CSV cell, and keeps spreadsheets from evaluating it as a formula. */
-const cell = (text: string) => `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
+const csvCell = (text: string) => `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
 
 /**
  * Returns CSV rows for the tags, newest first. A response may cover only the newer part of the requested range, from its `reached` time on.
@@ -77,6 +77,6 @@ const cell = (text: string) => `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAl
  */
 export function csvPage(machine: string, trends: readonly (Trend & { field: string })[]) {
   const reached = Math.max(...trends.map((trend) => trend.reached));
-  const rows = trends.flatMap(({ field, unit, points }) => points.filter(({ at }) => at >= reached).map(({ at, mean, state }) => ({ at, rest: [cell(machine), cell(field), typeof state === "string" && !isBoolean(state) ? cell(state) : mean, cell(unit)].join() })));
-  return { reached, rows: rows.sort((one, other) => one.at - other.at).map(({ at, rest }) => `${plantIso(at)},${rest}`).reverse() };
+  const rows = trends.flatMap(({ field, unit, points }) => points.filter(({ at }) => at >= reached).map(({ at, mean, state }) => ({ at, cells: [csvCell(machine), csvCell(field), typeof state === "string" && !isBooleanState(state) ? csvCell(state) : mean, csvCell(unit)].join() })));
+  return { reached, rows: rows.sort((a, b) => a.at - b.at).map(({ at, cells }) => `${toPlantIso(at)},${cells}`).reverse() };
 }

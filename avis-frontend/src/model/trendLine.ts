@@ -8,34 +8,34 @@ import type { TimeRange } from "./trend";
 export interface TrendLine extends Trend {
   field: string;
   /** The line is complete between these times. */
-  read: TimeRange;
+  loadedRange: TimeRange;
   /** When the last pass over the whole range started. */
-  swept: number;
+  lastPassAt: number;
 }
 
 /** The resolution of a chart, which is about the pixel width of a display. */
 const MAX_POINTS = 2_000;
 /** Readings reach the log within this time, unless there is a backlog. */
-const LOG_DELAY = 60_000;
+const LOG_DELAY_MS = 60_000;
 
 /** Returns the part to read next: the rest of a pass, a new pass that finds late readings, or the newest values. Null if nothing is due. */
 export function nextPart(line: TrendLine | undefined, range: TimeRange, now: number) {
   const span = range.to - range.from;
   const step = Math.ceil(span / MAX_POINTS);
   if (line && line.reached > line.from) return { from: line.from, to: line.reached, step };
-  if (!line || Math.abs(now - line.swept) > Math.max(LOG_DELAY, span / 30)) return { ...range, step };
-  if (line.now > range.to + LOG_DELAY) return null;
-  return { from: Math.max(range.from, Math.floor((Math.min(line.read.to, range.to) - LOG_DELAY) / step) * step), to: range.to, step };
+  if (!line || Math.abs(now - line.lastPassAt) > Math.max(LOG_DELAY_MS, span / 30)) return { ...range, step };
+  if (line.now > range.to + LOG_DELAY_MS) return null;
+  return { from: Math.max(range.from, Math.floor((Math.min(line.loadedRange.to, range.to) - LOG_DELAY_MS) / step) * step), to: range.to, step };
 }
 
 /** Merges a fetched part into the line: replaces the points in the part's time range, and drops those before the visible range. */
 export function withPart(line: TrendLine | undefined, field: string, part: Trend, range: TimeRange): TrendLine {
-  const old = line?.points ?? [];
-  const firstShown = old.filter(({ at }) => at < range.from).length;
+  const oldPoints = line?.points ?? [];
+  const firstVisibleIndex = oldPoints.filter(({ at }) => at < range.from).length;
   // Keep the last point before the range, because its value may still apply within the range.
-  const points = [...old.slice(Math.max(0, firstShown - 1)).filter(({ at }) => at < part.reached), ...part.points, ...old.filter(({ at }) => at >= part.to && at < range.to)];
-  const read = { from: Math.min(line?.read.from ?? Infinity, part.reached), to: Math.max(line?.read.to ?? 0, part.to) };
-  return { ...part, field, points, read, held: part.held || Boolean(line?.held), swept: !line || part.from <= range.from ? part.now : line.swept };
+  const points = [...oldPoints.slice(Math.max(0, firstVisibleIndex - 1)).filter(({ at }) => at < part.reached), ...part.points, ...oldPoints.filter(({ at }) => at >= part.to && at < range.to)];
+  const loadedRange = { from: Math.min(line?.loadedRange.from ?? Infinity, part.reached), to: Math.max(line?.loadedRange.to ?? 0, part.to) };
+  return { ...part, field, points, loadedRange, held: part.held || Boolean(line?.held), lastPassAt: !line || part.from <= range.from ? part.now : line.lastPassAt };
 }
 
 const isState = ({ state }: CurvePoint) => typeof state === "string";
@@ -46,10 +46,10 @@ export const hasStates = ({ points }: Trend) => points.length > 0 && points.ever
 /** Splits the line at its gaps into continuous runs. */
 export function runsOf(line: Trend) {
   const runs: CurvePoint[][] = [[]];
-  const states = hasStates(line);
+  const isStateLine = hasStates(line);
   for (const point of line.points) {
-    if (point.gap || isState(point) !== states) runs.push([]);
-    if (isState(point) === states) runs.at(-1)?.push(point);
+    if (point.gap || isState(point) !== isStateLine) runs.push([]);
+    if (isState(point) === isStateLine) runs.at(-1)?.push(point);
   }
   return runs.filter((run) => run.length > 0);
 }
@@ -73,8 +73,8 @@ export function statisticsOf(line: Trend, { from }: TimeRange) {
 
 /** Returns the point that the cursor shows at a time. In a gap there is none, unless one is within the tolerance. */
 export function pointAt(line: Trend, time: number, tolerance: number) {
-  const passed = line.points.filter(({ at }) => at <= time).length;
-  const [before, after] = [line.points[passed - 1], line.points[passed]];
-  if (!before || !after || after.gap) return [before, after].find((one) => one && Math.abs(one.at - time) <= tolerance);
+  const nextIndex = line.points.filter(({ at }) => at <= time).length;
+  const [before, after] = [line.points[nextIndex - 1], line.points[nextIndex]];
+  if (!before || !after || after.gap) return [before, after].find((point) => point && Math.abs(point.at - time) <= tolerance);
   return line.held || isState(before) || time - before.at < after.at - time ? before : after;
 }

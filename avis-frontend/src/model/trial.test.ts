@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { TrialDifference, TrialResult, TriedService } from "../api/trial";
 import { en } from "../words/en";
-import { trialHeadline, placeOf } from "./trial";
+import { trialHeadline, extentOf } from "./trial";
 
 const SPAN = { from: "2026-01-01T00:00:00Z", to: "2026-01-01T10:00:00Z" };
 const three = (type: TrialDifference["type"]): TrialDifference[] => [{ type, subject: "bar", earlier: "", count: 3, first: SPAN.from, example: "" }];
@@ -11,8 +11,8 @@ const rule = (name: string, own: Partial<TriedService> = {}): TriedService => ({
 });
 function said(own: Partial<TrialResult>) {
   const result = { ...SPAN, kanban: 9, leftOut: 0, tookMillis: 1, differs: false, ran: [], watched: [], untried: [], ...own };
-  const { tone, strong } = trialHeadline({ request: { text: "", since: "24h", device: "", run: [] }, event: { result } }, en);
-  return `${tone}: ${strong}`;
+  const { tone, title } = trialHeadline({ request: { text: "", since: "24h", device: "", run: [] }, event: { result } }, en);
+  return `${tone}: ${title}`;
 }
 
 describe("the sentence of a trial", () => {
@@ -32,5 +32,5 @@ describe("the sentence of a trial", () => {
 });
 
 it("keeps a window that began before the span on the line", () => {
-  expect(placeOf({ first: "2025-12-31T23:00:00Z", last: "2026-01-01T01:00:00Z", same: 1, gone: 0, added: 0 }, SPAN)).toEqual({ left: 0, width: 10 });
+  expect(extentOf({ first: "2025-12-31T23:00:00Z", last: "2026-01-01T01:00:00Z", same: 1, gone: 0, added: 0 }, SPAN)).toEqual({ left: 0, width: 10 });
 });

@@ -1,7 +1,7 @@
 import type { Difference } from "../api/file";
-import type { TrialEvent, TrialMark, TrialRequest, TrialResult, TriedService } from "../api/trial";
+import type { TrialEvent, TrialPeriod, TrialRequest, TrialResult, TriedService } from "../api/trial";
 import type { Words } from "../words/words";
-import type { StatusLine } from "./answer";
+import type { Headline } from "./headline";
 import { plansOf } from "./difference";
 
 /**
@@ -22,34 +22,34 @@ export const deadLetterCount = ({ givenUp }: Pick<TriedService, "givenUp">) => g
  * Returns the first microservice that would dead-letter ("give up") more kanban with the change. `ran` lists the services that the dry run
  * executed. `watched` lists those for which it only compared the input.
  */
-export const firstDegraded = ({ ran, watched }: TrialResult) => [...ran, ...watched].find((one) => deadLetterCount(one) > one.gaveUpBefore);
+export const firstDegraded = ({ ran, watched }: TrialResult) => [...ran, ...watched].find((service) => deadLetterCount(service) > service.gaveUpBefore);
 
 export const untriedPrograms = ({ watched }: TrialResult) => watched.filter(({ changedProgram }) => changedProgram).map(({ name }) => name);
 
 /** Builds the headline for a dry run. New dead letters take precedence over other differences. */
-export function trialHeadline(trial: Trial, { trial: words, format: { count } }: Words): StatusLine {
-  const headline = (tone: StatusLine["tone"], strong: string): StatusLine => ({ tone, strong, quiet: words.nothingApplied, about: null });
+export function trialHeadline(trial: Trial, { trial: words, format: { count } }: Words): Headline {
+  const headline = (tone: Headline["tone"], title: string): Headline => ({ tone, title, detail: words.nothingApplied, link: null });
   const result = resultOf(trial);
   if (!result) return hasEnded(trial) ? headline("note", words.failed) : headline("rest", words.running);
   const degraded = firstDegraded(result);
   if (degraded) return headline("bad", words.wouldGiveUp(degraded.name, count(deadLetterCount(degraded))));
-  const changed = result.ran.filter(({ differences }) => differences.length > 0);
-  const counted = changed.find(({ finished, wouldFinish }) => finished !== wouldFinish);
-  if (counted) return headline("rest", words.wouldFinish(counted.name, count(counted.wouldFinish), count(counted.finished)));
-  if (changed[0]) return headline("rest", words.otherValues(changed[0].name));
+  const changedServices = result.ran.filter(({ differences }) => differences.length > 0);
+  const withOtherCount = changedServices.find(({ finished, wouldFinish }) => finished !== wouldFinish);
+  if (withOtherCount) return headline("rest", words.wouldFinish(withOtherCount.name, count(withOtherCount.wouldFinish), count(withOtherCount.finished)));
+  if (changedServices[0]) return headline("rest", words.otherValues(changedServices[0].name));
   const receiver = result.watched.find(({ got, wouldGet }) => got !== wouldGet);
   if (receiver) return headline("rest", words.wouldGet(receiver.name, count(receiver.wouldGet), count(receiver.got)));
   if (result.differs) return headline("rest", words.fewerGivenUp);
   if (result.untried.length > 0) return headline("note", words.notAllTried(result.untried.map(({ name }) => name).join(", ")));
   if (result.kanban === 0 && result.ran.every(({ finished }) => finished === 0)) return headline("note", words.nothingRan);
-  return headline("ok", words.alike);
+  return headline("ok", words.noDifference);
 }
 
 /** Returns the position and width of one period of the dry run's timeline, as percentages of the whole time range. */
-export function placeOf({ first, last }: TrialMark, { from, to }: Pick<TrialResult, "from" | "to">): { left: number; width: number } {
+export function extentOf({ first, last }: TrialPeriod, { from, to }: Pick<TrialResult, "from" | "to">): { left: number; width: number } {
   const length = Math.max(1, Date.parse(to) - Date.parse(from));
-  const share = (time: string) => Math.min(100, Math.max(0, ((Date.parse(time) - Date.parse(from)) / length) * 100));
-  return { left: share(first), width: share(last) - share(first) };
+  const toPercent = (time: string) => Math.min(100, Math.max(0, ((Date.parse(time) - Date.parse(from)) / length) * 100));
+  return { left: toPercent(first), width: toPercent(last) - toPercent(first) };
 }
 
 /** Returns the equivalent aionctl command. */
@@ -57,6 +57,6 @@ export const commandOf = ({ since, device, run }: TrialRequest) =>
   [`aionctl try -f new.yml --since ${since}`, device && `--device ${device}`, ...run.map((name) => `--run ${name}`)].filter(Boolean).join(" ");
 
 /** Returns the devices that a change affects. An empty name stands for this device. */
-export function triableDevices(difference: Pick<Difference, "changes" | "workers">): string[] {
+export function affectedDevices(difference: Pick<Difference, "changes" | "workers">): string[] {
   return plansOf(difference).flatMap(({ workers }) => (workers.length > 0 ? workers : [""]));
 }

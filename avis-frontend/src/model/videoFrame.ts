@@ -1,5 +1,5 @@
 /** A detector's bounding box. Its coordinates are fractions of the picture. */
-export interface FoundBox {
+export interface BoundingBox {
   text: string;
   left: number;
   top: number;
@@ -9,24 +9,24 @@ export interface FoundBox {
 
 export interface VideoFrame {
   id: string;
-  boxes: FoundBox[];
+  boxes: BoundingBox[];
   picture: Uint8Array<ArrayBuffer>;
 }
 
-const LINE_END = 10;
+const NEWLINE_BYTE = 10;
 /** More boxes would hide the picture. */
 const MAX_BOXES = 100;
 
 /** Parses a response of `GET /api/board/frame`: a line with the id, a line with the metadata, and then the picture. */
 export function videoFrameOf(bytes: Uint8Array<ArrayBuffer>): VideoFrame {
-  const end = bytes.indexOf(LINE_END, bytes.indexOf(LINE_END) + 1);
-  const [id = "", metadata = ""] = new TextDecoder().decode(bytes.subarray(0, end)).split("\n");
+  const headerEnd = bytes.indexOf(NEWLINE_BYTE, bytes.indexOf(NEWLINE_BYTE) + 1);
+  const [id = "", metadata = ""] = new TextDecoder().decode(bytes.subarray(0, headerEnd)).split("\n");
   const { boxes } = JSON.parse(metadata) as { boxes?: unknown };
-  return { id, boxes: Array.isArray(boxes) ? boxes.slice(0, MAX_BOXES).flatMap(boxOf) : [], picture: bytes.subarray(end + 1) };
+  return { id, boxes: Array.isArray(boxes) ? boxes.slice(0, MAX_BOXES).flatMap(boxOf) : [], picture: bytes.subarray(headerEnd + 1) };
 }
 
 /** Validates one entry of `boxes`, which comes from a user's program and may contain anything. */
-function boxOf(entry: unknown): FoundBox[] {
+function boxOf(entry: unknown): BoundingBox[] {
   const { label, score, box } = (entry ?? {}) as { label?: unknown; score?: unknown; box?: unknown };
   if (!Array.isArray(box) || box.length !== 4 || !box.every(Number.isFinite)) return [];
   const [left, top, right, bottom] = box as [number, number, number, number];

@@ -1,5 +1,5 @@
 /** The page is laid out for this size, in pixels. */
-const LAYOUT = { width: 1280, height: 720 };
+const DESIGN_SIZE = { width: 1280, height: 720 };
 
 interface Size {
   width: number;
@@ -9,9 +9,9 @@ interface Size {
 /**
  * Returns the zoom factor for a wall screen, or null for a normal window.
  *
- * @param fullscreen whether the browser reports full-screen mode; a kiosk browser may just cover the screen instead
+ * @param isFullscreen whether the browser reports full-screen mode; a kiosk browser may just cover the screen instead
  */
-export function wallZoom(window: Size, screen: Size, fullscreen: boolean): number | null {
-  const covers = window.width > LAYOUT.width && window.width >= screen.width - 1 && window.height >= screen.height - 1;
-  return fullscreen || covers ? Math.max(1, Math.min(window.width / LAYOUT.width, window.height / LAYOUT.height)) : null;
+export function wallZoom(window: Size, screen: Size, isFullscreen: boolean): number | null {
+  const coversScreen = window.width > DESIGN_SIZE.width && window.width >= screen.width - 1 && window.height >= screen.height - 1;
+  return isFullscreen || coversScreen ? Math.max(1, Math.min(window.width / DESIGN_SIZE.width, window.height / DESIGN_SIZE.height)) : null;
 }

@@ -1,20 +1,20 @@
 import type { ShowPicture, ShowWrite } from "@aion/page";
 import { useEffect, useState } from "react";
-import { visible } from "../model/readable";
-import { exactValue, shownValue } from "../model/screen";
+import { escapeHidden } from "../model/safeText";
+import { formatExactValue, formatValue } from "../model/screen";
 import { useWords } from "../words";
 import { Control } from "./Control";
 
 /** After a picture loads, its button stays disabled for this long, because such an early tap was meant for the previous picture. */
-const REACTION_MS = 700;
+const REACTION_TIME_MS = 700;
 /** If the microservice rejects a button press, the picture stays for this long, because the message may ask the user to press again. */
-const REFUSAL_MS = 30_000;
+const REFUSAL_DISPLAY_MS = 30_000;
 
-type Shown = NonNullable<ShowPicture["shown"]>;
+type ShownPicture = NonNullable<ShowPicture["shown"]>;
 
 interface PictureProps {
   item: ShowPicture;
-  live: boolean;
+  isOnline: boolean;
   now: number;
   /** Operates the button for the kanban with this id. */
   send: (id: string) => Promise<{ flow: string }>;
@@ -22,17 +22,17 @@ interface PictureProps {
 
 /** The newest picture of a microservice, with its caption and its button. */
 export function Picture(props: PictureProps) {
-  const { label, write, shown: newest } = props.item;
+  const { label, write, shown: newestPicture } = props.item;
   const { screen } = useWords();
-  const [lastPress, setLastPress] = useState<{ shown: Shown; flow: string } | null>(null);
+  const [lastPress, setLastPress] = useState<{ picture: ShownPicture; flow: string } | null>(null);
   // `write` is the outcome of the latest press by any user. Show it only if that press was made here.
   const ownWrite = write?.flow === lastPress?.flow ? write : undefined;
-  const shown = lastPress && ownWrite?.state === "refused" && props.now - ownWrite.at < REFUSAL_MS ? lastPress.shown : newest;
+  const picture = lastPress && ownWrite?.state === "refused" && props.now - ownWrite.at < REFUSAL_DISPLAY_MS ? lastPress.picture : newestPicture;
   return (
     <section className="picture">
-      <h2>{visible(label)}</h2>
-      {shown ? (
-        <Figure key={shown.id} {...props} shown={shown} write={shown.id === lastPress?.shown.id ? ownWrite : undefined} press={async () => setLastPress({ shown, flow: (await props.send(shown.id)).flow })} />
+      <h2>{escapeHidden(label)}</h2>
+      {picture ? (
+        <Figure key={picture.id} {...props} picture={picture} write={picture.id === lastPress?.picture.id ? ownWrite : undefined} onPress={async () => setLastPress({ picture, flow: (await props.send(picture.id)).flow })} />
       ) : (
         <p className="quiet">{screen.noPicture}</p>
       )}
@@ -41,12 +41,12 @@ export function Picture(props: PictureProps) {
 }
 
 /** Keyed by kanban, so that a picture never appears with another kanban's caption or button status. */
-function Figure({ item: { label, button }, shown, write, live, now, press }: PictureProps & { shown: Shown; write: ShowWrite | undefined; press: () => Promise<void> }) {
+function Figure({ item: { label, button }, picture, write, isOnline, now, onPress }: PictureProps & { picture: ShownPicture; write: ShowWrite | undefined; onPress: () => Promise<void> }) {
   const words = useWords();
   // The state is `seen` once the user has had `REACTION_TIME_MS` to look at the loaded picture.
-  const [state, setState] = useState<"loading" | "loaded" | "seen" | "missing">(shown.url ? "loading" : "missing");
+  const [state, setState] = useState<"loading" | "loaded" | "seen" | "missing">(picture.url ? "loading" : "missing");
   useEffect(() => {
-    const timer = state === "loaded" ? window.setTimeout(() => setState("seen"), REACTION_MS) : undefined;
+    const timer = state === "loaded" ? window.setTimeout(() => setState("seen"), REACTION_TIME_MS) : undefined;
     return () => window.clearTimeout(timer);
   }, [state]);
   return (
@@ -54,20 +54,20 @@ function Figure({ item: { label, button }, shown, write, live, now, press }: Pic
       {state === "missing" ? (
         <p className="frame quiet">{words.screen.noPictureFile}</p>
       ) : (
-        <img className="frame" src={shown.url} alt={visible(label)} onLoad={() => setState("loaded")} onError={() => setState("missing")} />
+        <img className="frame" src={picture.url} alt={escapeHidden(label)} onLoad={() => setState("loaded")} onError={() => setState("missing")} />
       )}
       <dl>
-        {shown.caption.map(({ field, json }) => (
+        {picture.caption.map(({ field, json }) => (
           <div key={field}>
-            <dt>{visible(field)}</dt>
-            <dd>{/^-?\d+\./.test(json) ? shownValue(json, undefined, words) : exactValue(json, words)}</dd>
+            <dt>{escapeHidden(field)}</dt>
+            <dd>{/^-?\d+\./.test(json) ? formatValue(json, undefined, words) : formatExactValue(json, words)}</dd>
           </div>
         ))}
       </dl>
       <p className="quiet">
-        {words.format.when(shown.at, now)}, {words.screen.old(words.format.span(now - shown.at))}
+        {words.format.eventTime(picture.at, now)}, {words.screen.age(words.format.roughDuration(now - picture.at))}
       </p>
-      {button && <Control item={write ? { ...button, write } : button} live={live && state === "seen" && write?.state !== "sent"} now={now} send={press} />}
+      {button && <Control item={write ? { ...button, write } : button} isOnline={isOnline && state === "seen" && write?.state !== "sent"} now={now} send={onPress} />}
     </>
   );
 }

@@ -13,7 +13,7 @@ if (root) {
   createRoot(root).render(
     <StrictMode>
       <WordsContext value={words}>
-        <Screen page={connect({ sentences: words.screen.problems, deviceClock: true })} />
+        <Screen page={connect({ sentences: words.screen.clientErrors, deviceClock: true })} />
       </WordsContext>
     </StrictMode>,
   );

@@ -1,9 +1,9 @@
 import { useState } from "react";
-import { textOf, valueOf } from "../model/alarms";
+import { alarmText, alarmValueText } from "../model/alarms";
 import type { PastAlarm } from "../model/pastAlarms";
-import { visible } from "../model/readable";
-import { matches } from "../model/screen";
-import { toAlarmTrend } from "../model/trend";
+import { escapeHidden } from "../model/safeText";
+import { matchesFilter } from "../model/screen";
+import { alarmTrendUrl } from "../model/trend";
 import "../trend.css";
 import { useWords } from "../words";
 import { Filter } from "./Filter";
@@ -16,14 +16,14 @@ export function AlarmHistory({ calls, thing, now }: { calls: LogCalls; thing: st
   const words = useWords();
   const [filter, setFilter] = useState("");
   const [limit, setLimit] = useState(PAGE_SIZE);
-  const matching = (all: PastAlarm[]) => all.filter((alarm) => matches(filter, textOf(alarm, words)));
+  const filterAlarms = (loadedAlarms: PastAlarm[]) => loadedAlarms.filter((alarm) => matchesFilter(filter, alarmText(alarm, words)));
   // Load backwards until more alarms match than are shown, and resume when the limit or the filter changes.
-  const history = usePastAlarms(calls, thing, 0, (all) => matching(all).length > limit, `${limit} ${filter}`);
-  const alarms = matching(history.alarms);
+  const history = usePastAlarms(calls, thing, 0, (loadedAlarms) => filterAlarms(loadedAlarms).length > limit, `${limit} ${filter}`);
+  const alarms = filterAlarms(history.alarms);
   return (
     <section className="chart-sheet">
-      <h2>{words.trend.history} {visible(thing)}</h2>
-      <Filter text={filter} change={setFilter} />
+      <h2>{words.trend.history} {escapeHidden(thing)}</h2>
+      <Filter text={filter} onChange={setFilter} />
       <PastAlarms {...history} alarms={alarms.slice(0, limit)} limit={limit} reached={alarms[limit]?.since ?? history.reached} now={now} />
       {alarms.length > limit && <button type="button" className="plain" onClick={() => setLimit(2 * limit)}>{words.trend.older}</button>}
     </section>
@@ -36,11 +36,11 @@ export function PastAlarms({ alarms, failure, complete, reached, limit = PAGE_SI
   const { trend: texts, screen, format } = words;
   const describeEvents = ({ since, until, cleared, seen, shelved }: PastAlarm) => {
     // After a start with a date, a bare time would read as a time of that day.
-    const when = (at: number) => (format.when(since, now) === format.stamp(since) ? format.stamp(at) : format.when(at, now));
+    const when = (at: number) => (format.eventTime(since, now) === format.timestamp(since) ? format.timestamp(at) : format.eventTime(at, now));
     return [
-      !cleared ? texts.notCleared(when(since)) : (cleared.reason ? texts.dropped : texts.lasted)(when(since), when(until)),
-      seen && screen.seenAt(when(seen.at), visible(seen.user)),
-      shelved && texts.shelvedAt(when(shelved.at), visible(shelved.user), visible(shelved.reason)),
+      !cleared ? texts.notCleared(when(since)) : (cleared.reason ? texts.noLongerChecked : texts.alarmPeriod)(when(since), when(until)),
+      seen && screen.acknowledgedAt(when(seen.at), escapeHidden(seen.user)),
+      shelved && texts.shelvedAt(when(shelved.at), escapeHidden(shelved.user), escapeHidden(shelved.reason)),
     ];
   };
   return (
@@ -48,13 +48,13 @@ export function PastAlarms({ alarms, failure, complete, reached, limit = PAGE_SI
       {failure && <li className="bad">{failure}</li>}
       {alarms.slice(0, limit).map((alarm) => (
         <li key={alarm.id}>
-          <a href={alarm.trend ? toAlarmTrend(alarm.trend) : undefined}>
-            <b>{textOf(alarm, words)}</b> <span className="quiet">{[...describeEvents(alarm), valueOf(alarm, words)].filter(Boolean).join(" ")}</span>
+          <a href={alarm.trend ? alarmTrendUrl(alarm.trend) : undefined}>
+            <b>{alarmText(alarm, words)}</b> <span className="quiet">{[...describeEvents(alarm), alarmValueText(alarm, words)].filter(Boolean).join(" ")}</span>
           </a>
         </li>
       ))}
       <li className="quiet">
-        {alarms.length > limit && words.andMore(format.count(alarms.length - limit))} {!failure && (complete ? alarms.length === 0 && texts.none : words.loading)} {reached !== undefined && texts.listReach(format.moment(reached))}
+        {alarms.length > limit && words.andMore(format.count(alarms.length - limit))} {!failure && (complete ? alarms.length === 0 && texts.nothingFound : words.loading)} {reached !== undefined && texts.listReachesBack(format.dateTime(reached))}
       </li>
     </ul>
   );

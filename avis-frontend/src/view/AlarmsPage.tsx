@@ -1,19 +1,19 @@
 import type { ShowAlarm } from "@aion/page";
 import { useState } from "react";
-import * as calls from "../api/alarms";
-import { acknowledgingSince, byUrgency, shownAlarm, textOf } from "../model/alarms";
-import { matches } from "../model/screen";
-import { visible } from "../model/readable";
+import * as api from "../api/alarms";
+import { acknowledgingSince, byUrgency, toShowAlarm, alarmText } from "../model/alarms";
+import { matchesFilter } from "../model/screen";
+import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { AlarmLine, type AlarmCalls } from "./AlarmLine";
 import { Filter } from "./Filter";
 import { Coverage } from "./Coverage";
-import { toAlarmHistory, toService, toWorker } from "./route";
+import { alarmHistoryUrl, serviceUrl, workerUrl } from "./route";
 import { ConfirmButton } from "./ConfirmButton";
 import { usePolled } from "./usePolled";
 
-const POLL_MS = 2_000;
-const WORKERS_POLL_MS = 5_000;
+const POLL_INTERVAL_MS = 2_000;
+const WORKERS_POLL_INTERVAL_MS = 5_000;
 /** The maximum number of rows. A rule that raises an alarm per machine may have thousands, and `aionctl get alarms` lists them all. */
 const MAX_ROWS = 200;
 
@@ -29,38 +29,38 @@ interface AlarmsPageProps {
  */
 export function AlarmsPage({ workers, canEdit, now }: AlarmsPageProps & { workers: readonly string[] }) {
   const words = useWords();
-  const { value, failure } = usePolled("alarms", calls.listAlarms, POLL_MS);
-  const silent = usePolled("silent things", calls.silentThings, POLL_MS).value ?? [];
-  const fleet = usePolled(`alarms of ${workers.length} workers`, async () => (workers.length > 0 ? calls.workerAlarms() : null), WORKERS_POLL_MS);
-  const coverage = usePolled(`coverage with ${workers.length} workers`, () => calls.coverage(workers.length > 0), WORKERS_POLL_MS);
-  const unanswered = workers.filter((name) => fleet.failure !== undefined || fleet.value?.answered.includes(name) === false);
+  const { value, failure } = usePolled("alarms", api.fetchAlarms, POLL_INTERVAL_MS);
+  const silentThings = usePolled("silent things", api.fetchSilentThings, POLL_INTERVAL_MS).value ?? [];
+  const fleet = usePolled(`alarms of ${workers.length} workers`, async () => (workers.length > 0 ? api.fetchWorkerAlarms() : null), WORKERS_POLL_INTERVAL_MS);
+  const coverage = usePolled(`coverage with ${workers.length} workers`, () => api.fetchCoverage(workers.length > 0), WORKERS_POLL_INTERVAL_MS);
+  const unresponsiveWorkers = workers.filter((name) => fleet.failure !== undefined || fleet.value?.respondingWorkers.includes(name) === false);
   const [filter, setFilter] = useState("");
-  const all = [...(value ?? []), ...(fleet.value?.alarms ?? [])].map((listed) => ({ listed, alarm: shownAlarm(listed) }));
-  const alarms = all.filter(({ listed, alarm }) => matches(filter, [textOf(alarm, words), alarm.service, listed.device, words.alarms.priority[alarm.priority]].join(" ")));
+  const allAlarms = [...(value ?? []), ...(fleet.value?.alarms ?? [])].map((apiAlarm) => ({ apiAlarm, alarm: toShowAlarm(apiAlarm) }));
+  const alarms = allAlarms.filter(({ apiAlarm, alarm }) => matchesFilter(filter, [alarmText(alarm, words), alarm.service, apiAlarm.device, words.alarms.priority[alarm.priority]].join(" ")));
   const frozenSince = acknowledgingSince(alarms.map(({ alarm }) => alarm), now);
-  alarms.sort((one, other) => byUrgency(one.alarm, other.alarm, frozenSince));
+  alarms.sort((a, b) => byUrgency(a.alarm, b.alarm, frozenSince));
   return (
     <main>
       <div className="alarm-list">
         <h2>{words.alarms.title}</h2>
-        <Filter text={filter} change={setFilter} /> <a className="link" href={toAlarmHistory()}>{words.trend.history}</a>
-        {failure ? <p className="bad">{failure}</p> : alarms.length === 0 && <p className="quiet">{all.length > 0 ? words.trend.none : value ? words.alarms.noneListed : words.loading}</p>}
+        <Filter text={filter} onChange={setFilter} /> <a className="link" href={alarmHistoryUrl()}>{words.trend.history}</a>
+        {failure ? <p className="bad">{failure}</p> : alarms.length === 0 && <p className="quiet">{allAlarms.length > 0 ? words.trend.nothingFound : value ? words.alarms.emptyList : words.loading}</p>}
         {!coverage.failure && <Coverage rules={coverage.value} />}
-        {unanswered.length > 0 && <p className="bad">{words.fleet.noAnswerFrom(unanswered.join(", "))}</p>}
+        {unresponsiveWorkers.length > 0 && <p className="bad">{words.fleet.noAnswerFrom(unresponsiveWorkers.join(", "))}</p>}
         <ul>
-          {alarms.slice(0, MAX_ROWS).map((one) => (
-            <AlarmRow key={one.alarm.id} {...one} canEdit={canEdit} live={!failure} now={now} />
+          {alarms.slice(0, MAX_ROWS).map((row) => (
+            <AlarmRow key={row.alarm.id} {...row} canEdit={canEdit} isOnline={!failure} now={now} />
           ))}
           {alarms.length > MAX_ROWS && <li className="quiet">{words.andMore(words.format.count(alarms.length - MAX_ROWS))}</li>}
         </ul>
-        {silent.length > 0 && <h2>{words.alarms.silentThings}</h2>}
+        {silentThings.length > 0 && <h2>{words.alarms.silentThings}</h2>}
         <ul>
-          {silent.slice(0, MAX_ROWS).map((thing) => (
+          {silentThings.slice(0, MAX_ROWS).map((thing) => (
             <li key={JSON.stringify(thing)} className="alarm-line">
               <p>
-                <b>{visible(`${thing.field}: ${thing.name}`)}</b> <span className="quiet">{words.alarms.lastValue(words.format.span(now - Date.parse(thing.at)))}</span>
+                <b>{escapeHidden(`${thing.field}: ${thing.name}`)}</b> <span className="quiet">{words.alarms.lastValue(words.format.roughDuration(now - Date.parse(thing.at)))}</span>
               </p>
-              {canEdit && <ForgetButton name={thing.name} call={() => calls.forgetThing(thing)} />}
+              {canEdit && <ForgetButton name={thing.name} call={() => api.forgetThing(thing)} />}
             </li>
           ))}
         </ul>
@@ -69,18 +69,18 @@ export function AlarmsPage({ workers, canEdit, now }: AlarmsPageProps & { worker
   );
 }
 
-function AlarmRow({ listed, alarm, canEdit, live, now }: AlarmsPageProps & { listed: calls.ListedAlarm; alarm: ShowAlarm; live: boolean }) {
+function AlarmRow({ apiAlarm, alarm, canEdit, isOnline, now }: AlarmsPageProps & { apiAlarm: api.ListedAlarm; alarm: ShowAlarm; isOnline: boolean }) {
   const words = useWords();
-  const { device, service } = listed;
+  const { device, service } = apiAlarm;
   const actions: AlarmCalls = {
-    see: () => calls.actOnAlarm("seen", listed),
-    shelve: (_alarm, minutes, reason) => (minutes > 0 ? calls.actOnAlarm("shelve", listed, { duration: `${minutes}m`, reason }) : calls.actOnAlarm("unshelve", listed)),
+    acknowledge: () => api.actOnAlarm("seen", apiAlarm),
+    shelve: (_alarm, minutes, reason) => (minutes > 0 ? api.actOnAlarm("shelve", apiAlarm, { duration: `${minutes}m`, reason }) : api.actOnAlarm("unshelve", apiAlarm)),
   };
   return (
-    <AlarmLine alarm={alarm} calls={canEdit ? actions : {}} live={live} page={device && toWorker(device, "")} now={now}>
-      {canEdit && alarm.by && <ForgetButton name={alarm.by} call={() => calls.actOnAlarm("forget", listed)} />}
-      <a className="link" href={device ? toWorker(device, toService(service)) : toService(service)}>
-        {service} {device && words.on(device)}
+    <AlarmLine alarm={alarm} calls={canEdit ? actions : {}} isOnline={isOnline} trendPageUrl={device && workerUrl(device, "")} now={now}>
+      {canEdit && alarm.by && <ForgetButton name={alarm.by} call={() => api.actOnAlarm("forget", apiAlarm)} />}
+      <a className="link" href={device ? workerUrl(device, serviceUrl(service)) : serviceUrl(service)}>
+        {service} {device && words.onDevice(device)}
       </a>
     </AlarmLine>
   );
@@ -90,7 +90,7 @@ function AlarmRow({ listed, alarm, canEdit, live, now }: AlarmsPageProps & { lis
 function ForgetButton({ name, call }: { name: string; call: () => Promise<unknown> }) {
   const { alarms } = useWords();
   return (
-    <ConfirmButton call={call} done={() => undefined} question={alarms.forgetAsks(visible(name))} cancelLabel={alarms.cancel}>
+    <ConfirmButton call={call} onDone={() => undefined} question={alarms.confirmForget(escapeHidden(name))} cancelLabel={alarms.cancel}>
       {alarms.forget}
     </ConfirmButton>
   );

@@ -1,6 +1,6 @@
 import { useState } from "react";
-import { drop, resend } from "../api/calls";
-import { changeEach } from "../api/eachParked";
+import { dropParked, resendParked } from "../api/calls";
+import { applyToEach } from "../api/bulkActions";
 import { useWords } from "../words";
 import { ConfirmButton } from "./ConfirmButton";
 
@@ -13,44 +13,44 @@ interface AllParkedButtonProps {
   /** Reports the outcome to the parent, because this component may be unmounted by then. */
   onResult: (text: string) => void;
   /** Aborts the running operation. Null while none is running. */
-  run: AbortController | null;
-  setRun: (run: AbortController | null) => void;
+  controller: AbortController | null;
+  setController: (controller: AbortController | null) => void;
 }
 
 /** Resends or deletes all listed dead letters, of which an outage can leave hundreds. */
-export function AllParkedButton({ action, ids, onRemoved, onResult, run, setRun }: AllParkedButtonProps) {
+export function AllParkedButton({ action, ids, onRemoved, onResult, controller, setController }: AllParkedButtonProps) {
   const words = useWords();
   const { count } = words.format;
-  const { change, label, asks, progress } =
+  const { applyAction, label, confirmText, formatProgress } =
     action === "send"
-      ? { change: resend, label: words.sendAll, asks: words.sendAllAsks, progress: words.sentSoFar }
-      : { change: drop, label: words.queue.dropAll, asks: words.queue.dropAllAsks, progress: words.queue.droppedSoFar };
+      ? { applyAction: resendParked, label: words.resendAll, confirmText: words.confirmResendAll, formatProgress: words.resendProgress }
+      : { applyAction: dropParked, label: words.queue.dropAll, confirmText: words.queue.confirmDropAll, formatProgress: words.queue.dropProgress };
   // Keep a snapshot of the ids, because the list shrinks during the operation.
-  const [targets, setTargets] = useState<readonly string[]>([]);
-  const [done, setDone] = useState(0);
-  if (ids.length < 2 && !run) return null;
-  const progressText = (changed: number) => progress(count(changed), count(targets.length));
+  const [targetIds, setTargetIds] = useState<readonly string[]>([]);
+  const [removedCount, setRemovedCount] = useState(0);
+  if (ids.length < 2 && !controller) return null;
+  const progressText = (removed: number) => formatProgress(count(removed), count(targetIds.length));
   const runAll = async () => {
-    const controller = new AbortController();
-    setRun(controller);
-    setDone(0);
+    const newController = new AbortController();
+    setController(newController);
+    setRemovedCount(0);
     onResult("");
-    const onGone = (id: string) => {
+    const countRemoval = (id: string) => {
       onRemoved(id);
-      setDone((before) => before + 1);
+      setRemovedCount((previous) => previous + 1);
     };
-    const result = await changeEach(change, targets, onGone, controller.signal);
-    setRun(null);
-    onResult([progressText(result.done), result.refused].filter(Boolean).join(" "));
+    const result = await applyToEach(applyAction, targetIds, countRemoval, newController.signal);
+    setController(null);
+    onResult([progressText(result.removedCount), result.lastError].filter(Boolean).join(" "));
   };
   return (
     <ConfirmButton
-      prepare={async () => setTargets(ids)}
+      prepare={async () => setTargetIds(ids)}
       call={runAll}
-      done={() => {}}
-      question={run ? progressText(done) : asks(count(targets.length))}
+      onDone={() => {}}
+      question={controller ? progressText(removedCount) : confirmText(count(targetIds.length))}
       cancelLabel={words.disk.cancel}
-      stop={run ? () => run.abort() : undefined}
+      onAbort={controller ? () => controller.abort() : undefined}
       danger={action === "drop"}
     >
       {label}

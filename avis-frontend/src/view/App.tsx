@@ -1,44 +1,44 @@
 import { Suspense, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from "react";
 import { shownWorker } from "../api/address";
 import { persistDrafts } from "../api/drafts";
-import { plant } from "../api/pages";
-import { currentPulse, hasAlarms, onPulse, streamBoard, type Pulse } from "../api/pulse";
-import { currentVisitor, onSignIn, signInState, signOut, type SignIn, type Visitor } from "../api/session";
-import { headlineOf, type StatusLine } from "../model/answer";
+import { fetchPlant } from "../api/pages";
+import { currentSnapshot, hasAlarms, onSnapshot, setBoardStreaming, type DeviceSnapshot } from "../api/snapshot";
+import { getCurrentUser, onSessionChange, signInState, signOut, type SignInState, type SessionUser } from "../api/session";
+import { headlineOf, type Headline } from "../model/headline";
 import { masterHeadline } from "../model/fleet";
-import { visible } from "../model/readable";
-import { namesLike } from "../model/search";
+import { escapeHidden } from "../model/safeText";
+import { matchingNames } from "../model/search";
 import { storeLanguage, storedLanguage, useWords, wordsOf, WordsContext, type Words } from "../words";
-import { Commands } from "./Commands";
+import { TextWithCode } from "./TextWithCode";
 import { EmptyPipeline } from "./EmptyPipeline";
 import { Header } from "./Header";
 import { lazyComponent } from "./lazyComponent";
-import { otherPages } from "./otherPages";
+import { importOtherPages } from "./otherPages";
 import { Pipeline } from "./Pipeline";
-import { parentUrl, boxId, navigate, routeOf, rowId, toFleet, toKanban, toMachine, toPipeline, toSearch, toService, toWorker, useHash } from "./route";
+import { parentUrl, boxId, navigate, parseRoute, rowId, FLEET_URL, KANBAN_URL, machineUrl, PIPELINE_URL, kanbanSearchUrl, serviceUrl, workerUrl, useHash } from "./route";
 import { SignInPage } from "./SignInPage";
 import { HeadlineContext } from "./useHeadline";
 import { usePolled } from "./usePolled";
-import { PHONE, useMedia } from "./useMedia";
+import { PHONE_QUERY, useMedia } from "./useMedia";
 import { useIdle } from "./useIdle";
 import { useWallZoom } from "./useWallZoom";
 
-const OtherPage = lazyComponent(otherPages);
-const PLANT_POLL_MS = 15_000;
+const OtherPage = lazyComponent(importOtherPages);
+const PLANT_POLL_INTERVAL_MS = 15_000;
 
 /** Builds the headline from the live status. A connection problem takes precedence over the device's status. */
-function defaultHeadline(pulse: Pulse, words: Words): StatusLine {
-  const quiet = words.tryingAgain;
+function defaultHeadline(snapshot: DeviceSnapshot, words: Words): Headline {
+  const detail = words.tryingAgain;
   const worker = shownWorker();
-  switch (pulse.phase) {
+  switch (snapshot.phase) {
     case "asking":
-      return { tone: "rest", strong: words.asking, quiet: "", about: null };
+      return { tone: "rest", title: words.connecting, detail: "", link: null };
     case "silent":
-      return { tone: "stale", strong: worker ? words.fleet.noAnswerFrom(worker) : words.noAnswer, quiet, about: null };
+      return { tone: "stale", title: worker ? words.fleet.noAnswerFrom(worker) : words.noAnswer, detail, link: null };
     case "lost":
-      return { tone: "stale", strong: words.noNews(words.format.when(pulse.heard ?? 0)), quiet, about: null };
+      return { tone: "stale", title: words.noUpdatesSince(words.format.eventTime(snapshot.updatedAt ?? 0)), detail, link: null };
     case "live":
-      return pulse.live ? masterHeadline(headlineOf(pulse.live.facts, words), pulse.workers, words) : { tone: "rest", strong: words.asking, quiet: "", about: null };
+      return snapshot.live ? masterHeadline(headlineOf(snapshot.live.facts, words), snapshot.workers, words) : { tone: "rest", title: words.connecting, detail: "", link: null };
   }
 }
 
@@ -62,138 +62,138 @@ export function App() {
     document.documentElement.lang = language;
   }, [language]);
   // The zoom factor on a wall display, or null on any other screen.
-  const wall = useWallZoom();
+  const wallZoom = useWallZoom();
   useLayoutEffect(() => {
-    document.documentElement.classList.toggle("wall", wall !== null);
-    document.documentElement.style.setProperty("--zoom", `${wall ?? 1}`);
-  }, [wall]);
-  const session = useSyncExternalStore(onSignIn, signInState);
-  const visitor = useSyncExternalStore(onSignIn, currentVisitor);
+    document.documentElement.classList.toggle("wall", wallZoom !== null);
+    document.documentElement.style.setProperty("--zoom", `${wallZoom ?? 1}`);
+  }, [wallZoom]);
+  const session = useSyncExternalStore(onSessionChange, signInState);
+  const user = useSyncExternalStore(onSessionChange, getCurrentUser);
   const languageSwitch = (
     <button
       className="link"
       lang={language === "en" ? "ja" : "en"}
       onClick={() => {
-        const other = language === "en" ? "ja" : "en";
-        storeLanguage(other);
-        setLanguage(other);
+        const otherLanguage = language === "en" ? "ja" : "en";
+        storeLanguage(otherLanguage);
+        setLanguage(otherLanguage);
       }}
     >
-      {words.other}
+      {words.otherLanguage}
     </button>
   );
   return (
     <WordsContext value={words}>
-      {visitor && !visitor.here && !visitor.role ? (
-        <SignInPage key={session} visitor={visitor} refused={session === "refused"}>
+      {user && !user.here && !user.role ? (
+        <SignInPage key={session} user={user} wasRefused={session === "refused"}>
           {languageSwitch}
         </SignInPage>
       ) : (
-        <Page language={languageSwitch} session={session} visitor={visitor} />
+        <Page languageSwitch={languageSwitch} session={session} user={user} />
       )}
     </WordsContext>
   );
 }
 
 /** Renders the header, the selected page and the footer. A `session` of "in" means that the user may make changes. */
-function Page({ language, session, visitor }: { language: ReactNode; session: SignIn; visitor: Visitor | null }) {
+function Page({ languageSwitch, session, user }: { languageSwitch: ReactNode; session: SignInState; user: SessionUser | null }) {
   const words = useWords();
-  const pulse = useSyncExternalStore(onPulse, currentPulse);
+  const snapshot = useSyncExternalStore(onSnapshot, currentSnapshot);
   const hash = useHash();
   // A master device manages a fleet of workers. `worker` is set while the user views one of them through the master.
   const worker = shownWorker();
-  const master = pulse.workers.length > 0;
+  const isMaster = snapshot.workers.length > 0;
   // An idle wall display returns to the overview.
   useIdle(() => {
     void reloadIfUpgraded();
-    if (worker) navigate(toWorker("", toFleet));
-    else if (master) navigate(toFleet);
-    else if (location.hash) navigate(toPipeline);
+    if (worker) navigate(workerUrl("", FLEET_URL));
+    else if (isMaster) navigate(FLEET_URL);
+    else if (location.hash) navigate(PIPELINE_URL);
   });
   // A master without its own microservices opens with the fleet instead of an empty pipeline.
-  const onlyManages = master && pulse.services.length === 0;
-  const route = useMemo(() => routeOf(onlyManages && routeOf(hash).page === "pipeline" ? toFleet : hash), [hash, onlyManages]);
+  const isMasterOnly = isMaster && snapshot.services.length === 0;
+  const route = useMemo(() => parseRoute(isMasterOnly && parseRoute(hash).page === "pipeline" ? FLEET_URL : hash), [hash, isMasterOnly]);
   // AION opens only one event stream per browser. It normally carries the live status (the "board"). These three pages need the stream for
   // their own data, so the live status is polled there.
-  useEffect(() => streamBoard(route.page !== "logs" && route.page !== "picks" && route.page !== "devices"), [route.page]);
+  useEffect(() => setBoardStreaming(route.page !== "logs" && route.page !== "picks" && route.page !== "devices"), [route.page]);
   const [search, setSearch] = useState("");
   // The headline that the current page has set, if any.
-  const [pageHeadline, setPageHeadline] = useState<StatusLine | null>(null);
+  const [pageHeadline, setPageHeadline] = useState<Headline | null>(null);
   // A lost connection overrides the current page's own headline.
-  const headline = (pulse.phase === "lost" || pulse.phase === "silent" ? null : pageHeadline) ?? defaultHeadline(pulse, words);
+  const headline = (snapshot.phase === "lost" || snapshot.phase === "silent" ? null : pageHeadline) ?? defaultHeadline(snapshot, words);
   // The URL of the last kanban search, to which a flow's page leads back.
-  const [searched, setSearched] = useState(toKanban);
-  const currentSearch = route.page === "kanban" ? toSearch(route.search) : searched;
-  if (currentSearch !== searched) setSearched(currentSearch);
-  const lastSearch = useEffectEvent(() => searched);
-  const workers = route.page === "fleet" ? pulse.workers : null;
-  const hits = useMemo(() => new Set(namesLike(search, workers?.map(({ name }) => name) ?? pulse.graph.nodes.map(({ id }) => id))), [search, workers, pulse.graph]);
-  const { machines = [], pages = [] } = usePolled("plant", plant, PLANT_POLL_MS).value ?? {};
-  const machineHits = workers ? [] : namesLike(search, [...new Set(machines.map(({ thing }) => thing))]).flatMap((name) => machines.filter(({ thing }) => thing === name));
+  const [lastSearchUrl, setLastSearchUrl] = useState(KANBAN_URL);
+  const currentSearchUrl = route.page === "kanban" ? kanbanSearchUrl(route.search) : lastSearchUrl;
+  if (currentSearchUrl !== lastSearchUrl) setLastSearchUrl(currentSearchUrl);
+  const getLastSearchUrl = useEffectEvent(() => lastSearchUrl);
+  const workers = route.page === "fleet" ? snapshot.workers : null;
+  const matches = useMemo(() => new Set(matchingNames(search, workers?.map(({ name }) => name) ?? snapshot.graph.nodes.map(({ id }) => id))), [search, workers, snapshot.graph]);
+  const { machines = [], pages = [] } = usePolled("plant", fetchPlant, PLANT_POLL_INTERVAL_MS).value ?? {};
+  const matchingMachines = workers ? [] : matchingNames(search, [...new Set(machines.map(({ thing }) => thing))]).flatMap((name) => machines.filter(({ thing }) => thing === name));
   // Omit the links to a worker's pages, because the browser does not know the worker's address.
   const links = [
-    ...machineHits.slice(0, 5).map((machine) => ({ text: `${machine.thing} (${machine.service})`, href: toMachine(machine) })),
-    ...(worker ? [] : pages).map(({ title, scheme, host, port }) => ({ text: words.alarms.screen(title), href: `${scheme}://${host || location.hostname}:${port}/` })),
+    ...matchingMachines.slice(0, 5).map((machine) => ({ text: `${machine.thing} (${machine.service})`, href: machineUrl(machine) })),
+    ...(worker ? [] : pages).map(({ title, scheme, host, port }) => ({ text: words.alarms.screenLink(title), href: `${scheme}://${host || location.hostname}:${port}/` })),
   ];
 
   useEffect(() => {
-    document.title = `${headline.strong.replace(/\.$/, "")} – ${worker ?? "AION"}`;
-  }, [headline.strong, worker]);
+    document.title = `${headline.title.replace(/\.$/, "")} – ${worker ?? "AION"}`;
+  }, [headline.title, worker]);
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== "Escape" || event.defaultPrevented) return;
       if (!location.hash) {
-        if (shownWorker()) location.assign(toWorker("", toFleet));
+        if (shownWorker()) location.assign(workerUrl("", FLEET_URL));
         return;
       }
       // Go back, and return the focus to the box or row that was open.
-      const open = routeOf(location.hash);
-      location.hash = parentUrl(open, lastSearch());
-      if (open.page === "pipeline") document.getElementById(boxId(open.service ?? open.edge?.from ?? ""))?.focus();
-      if (open.page === "picks" && open.pick) document.getElementById(rowId(open.pick))?.focus();
+      const openRoute = parseRoute(location.hash);
+      location.hash = parentUrl(openRoute, getLastSearchUrl());
+      if (openRoute.page === "pipeline") document.getElementById(boxId(openRoute.service ?? openRoute.edge?.from ?? ""))?.focus();
+      if (openRoute.page === "picks" && openRoute.pick) document.getElementById(rowId(openRoute.pick))?.focus();
     };
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
   }, []);
 
-  const phone = useMedia(PHONE);
+  const isPhone = useMedia(PHONE_QUERY);
   // The number of dead letters: kanban that failed or had no route.
-  const parked = (pulse.live?.facts.dead ?? 0) + (pulse.live?.facts.unrouted ?? 0);
+  const parkedCount = (snapshot.live?.facts.dead ?? 0) + (snapshot.live?.facts.unrouted ?? 0);
   return (
     <HeadlineContext value={setPageHeadline}>
       <Header
         headline={headline}
         page={route.page}
-        master={master}
-        onlyManages={onlyManages}
-        hasAlarms={hasAlarms(pulse)}
-        parked={parked}
+        isMaster={isMaster}
+        isMasterOnly={isMasterOnly}
+        hasAlarms={hasAlarms(snapshot)}
+        parkedCount={parkedCount}
         search={search}
         setSearch={setSearch}
-        hits={[...hits].map((name) => (workers ? toWorker(name) : toService(name))).concat(machineHits.map(toMachine))}
+        resultUrls={[...matches].map((name) => (workers ? workerUrl(name) : serviceUrl(name))).concat(matchingMachines.map(machineUrl))}
       >
-        {!phone && language}
+        {!isPhone && languageSwitch}
       </Header>
       {route.page !== "pipeline" ? (
         <Suspense fallback={<main />}>
-          <OtherPage route={route} pulse={pulse} searched={searched} hits={hits} canEdit={session === "in"} />
+          <OtherPage route={route} snapshot={snapshot} lastSearchUrl={lastSearchUrl} matches={matches} canEdit={session === "in"} />
         </Suspense>
-      ) : pulse.live && pulse.services.length > 0 ? (
-        <Pipeline pulse={pulse} live={pulse.live} route={route} hits={hits}>
-          {links.map(({ text, href }) => <a key={href} className="link shortcut" href={href}>{visible(text)}</a>)}
+      ) : snapshot.live && snapshot.services.length > 0 ? (
+        <Pipeline snapshot={snapshot} live={snapshot.live} route={route} matches={matches}>
+          {links.map(({ text, href }) => <a key={href} className="link shortcut" href={href}>{escapeHidden(text)}</a>)}
         </Pipeline>
       ) : (
-        <main>{pulse.phase === "live" ? <EmptyPipeline /> : <p className="failure quiet">{pulse.failure}</p>}</main>
+        <main>{snapshot.phase === "live" ? <EmptyPipeline /> : <p className="failure quiet">{snapshot.failure}</p>}</main>
       )}
-      {(session !== "in" || visitor?.role || phone) && (
+      {(session !== "in" || user?.role || isPhone) && (
         <footer>
-          {(session !== "in" || visitor?.role) && (
+          {(session !== "in" || user?.role) && (
             <p>
-              <UserRights visitor={visitor} refused={session === "refused"} />
+              <UserRights user={user} wasRefused={session === "refused"} />
             </p>
           )}
           {/* On a phone, the navigation bar has no space for the language switch. */}
-          {phone && language}
+          {isPhone && languageSwitch}
         </footer>
       )}
     </HeadlineContext>
@@ -201,12 +201,12 @@ function Page({ language, session, visitor }: { language: ReactNode; session: Si
 }
 
 /** Shows the current user's permissions, and how to get more. */
-function UserRights({ visitor, refused }: { visitor: Visitor | null; refused: boolean }) {
+function UserRights({ user, wasRefused }: { user: SessionUser | null; wasRefused: boolean }) {
   const words = useWords();
-  if (!visitor?.role) return <Commands text={refused ? words.codeRefused : words.showOnly} />;
+  if (!user?.role) return <TextWithCode text={wasRefused ? words.codeRefused : words.readOnlyHint} />;
   return (
     <span className="visitor">
-      {visitor.role === "viewer" ? words.signIn.onlyLooks(visitor.name) : words.signIn.signedIn(visitor.name)}
+      {user.role === "viewer" ? words.signIn.signedInReadOnly(user.name) : words.signIn.signedIn(user.name)}
       <button className="link" onClick={() => void signOut()}>
         {words.signIn.signOut}
       </button>

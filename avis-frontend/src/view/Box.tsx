@@ -3,8 +3,8 @@ import type { GraphNode } from "../model/graph";
 import type { StateKind } from "../model/state";
 import { useWords } from "../words";
 import { Icon } from "./Icon";
-import { Name } from "./Name";
-import { boxId, toQueue, toService } from "./route";
+import { ServiceName } from "./ServiceName";
+import { boxId, queueUrl, serviceUrl } from "./route";
 
 interface BoxProps {
   node: GraphNode;
@@ -13,65 +13,65 @@ interface BoxProps {
   width: number;
   kind: StateKind;
   /** Whether the service runs but too many of its periodic kanban are late. */
-  late: boolean;
+  missesCycles: boolean;
   /** A summary of its raised alarms, or empty. */
-  alarms: string;
+  alarmsText: string;
   status: string;
-  instances: number;
+  instanceCount: number;
   /** The queue length as text, or empty without a backlog. */
   backlog: string;
   /** The growth of the queue as text, or empty if it does not grow. */
   growth: string;
   /** The severity of the backlog, used as a CSS class. */
   level: string;
-  chosen: boolean;
+  isSelected: boolean;
   /** Whether the service matches the search. */
-  hit: boolean;
+  isMatch: boolean;
   /** Whether the box is in or near the viewport, and large enough to read. */
-  near: boolean;
+  isNearViewport: boolean;
 }
 
 /** The widths of a character, the padding, and the instance count. */
-const CHAR_WIDTH = 12;
-const PADDING = 26;
-const COUNT_WIDTH = 38;
+const CHAR_WIDTH_PX = 12;
+const PADDING_PX = 26;
+const COUNT_WIDTH_PX = 38;
 
 /** Returns whether re-rendering can be skipped. A box far from the viewport updates only its appearance, and not its figures. */
-function canSkipRender(before: BoxProps, now: BoxProps): boolean {
-  const names = Object.keys(now) as (keyof BoxProps)[];
-  return (now.near ? names : APPEARANCE_PROPS).every((name) => before[name] === now[name]);
+function canSkipRender(previous: BoxProps, next: BoxProps): boolean {
+  const names = Object.keys(next) as (keyof BoxProps)[];
+  return (next.isNearViewport ? names : APPEARANCE_PROPS).every((name) => previous[name] === next[name]);
 }
 
-const APPEARANCE_PROPS = ["node", "kind", "late", "alarms", "left", "top", "width", "chosen", "hit"] as const;
+const APPEARANCE_PROPS = ["node", "kind", "missesCycles", "alarmsText", "left", "top", "width", "isSelected", "isMatch"] as const;
 
 /** A service in the graph. Its props compare cheaply, so that only changed boxes are re-rendered. */
-export const Box = memo(function Box({ node, left, top, width, kind, late, alarms, status, instances, backlog, growth, level, chosen, hit }: BoxProps) {
+export const Box = memo(function Box({ node, left, top, width, kind, missesCycles, alarmsText, status, instanceCount, backlog, growth, level, isSelected, isMatch }: BoxProps) {
   const words = useWords();
   // A name that does not fit is shown on two smaller lines.
-  const room = width - PADDING - (instances > 1 ? COUNT_WIDTH : 0);
-  const long = node.name.length * CHAR_WIDTH > room;
-  const classes = ["box", kind, late ? "late" : "", alarms && "alarmed", instances > 1 ? "several" : "", hit ? "hit" : "", long ? "long" : ""];
+  const nameWidth = width - PADDING_PX - (instanceCount > 1 ? COUNT_WIDTH_PX : 0);
+  const isLongName = node.name.length * CHAR_WIDTH_PX > nameWidth;
+  const classes = ["box", kind, missesCycles ? "late" : "", alarmsText && "alarmed", instanceCount > 1 ? "several" : "", isMatch ? "hit" : "", isLongName ? "long" : ""];
   return (
     <li style={{ left, top, width }}>
       <a
         className={classes.filter(Boolean).join(" ")}
-        href={toService(node.id)}
+        href={serviceUrl(node.id)}
         id={boxId(node.id)}
-        aria-current={chosen ? "true" : undefined}
-        title={long ? node.name : undefined}
+        aria-current={isSelected ? "true" : undefined}
+        title={isLongName ? node.name : undefined}
       >
         <span className="name">
-          <Name name={node.name} room={room} long={long} />
+          <ServiceName name={node.name} width={nameWidth} isLong={isLongName} />
         </span>
-        {instances > 1 && <span className="times">× {words.format.count(instances)}</span>}
+        {instanceCount > 1 && <span className="times">× {words.format.count(instanceCount)}</span>}
         <span className="sub">
-          <Icon mark={alarms ? "failed" : late ? "warning" : kind} />
-          <span>{alarms || status}</span>
+          <Icon icon={alarmsText ? "failed" : missesCycles ? "warning" : kind} />
+          <span>{alarmsText || status}</span>
         </span>
       </a>
       {backlog && (
         <p className={`waits ${level}`}>
-          <a href={toQueue(node.id)}>{backlog}</a>
+          <a href={queueUrl(node.id)}>{backlog}</a>
           {growth && <small>{growth}</small>}
         </p>
       )}

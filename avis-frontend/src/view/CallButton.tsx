@@ -2,21 +2,21 @@ import { useCall } from "./useCall";
 
 interface CallButtonProps {
   call: () => Promise<unknown>;
-  done: () => void;
+  onDone: () => void;
   autoFocus?: boolean;
   /** Whether the action is irreversible. */
   danger?: boolean;
   /** Whether this is the primary action. */
-  main?: boolean;
+  primary?: boolean;
   children: React.ReactNode;
 }
 
 /** A button that sends one request, and shows any error next to itself. */
-export function CallButton({ call, done, autoFocus = false, danger = false, main = false, children }: CallButtonProps) {
-  const { busy, failure, go } = useCall(call, done);
+export function CallButton({ call, onDone, autoFocus = false, danger = false, primary = false, children }: CallButtonProps) {
+  const { busy, failure, run } = useCall(call, onDone);
   return (
     <>
-      <button type="button" className={danger ? "danger" : main ? undefined : "plain"} disabled={busy} autoFocus={autoFocus} onClick={go}>
+      <button type="button" className={danger ? "danger" : primary ? undefined : "plain"} disabled={busy} autoFocus={autoFocus} onClick={run}>
         {children}
       </button>
       {failure && (

@@ -1,30 +1,30 @@
-import { Failure } from "./Failure";
+import { ErrorMessage } from "./ErrorMessage";
 import { useCall } from "./useCall";
 
 interface CallFormProps {
   call: () => Promise<unknown>;
-  done: () => void;
-  submit: string;
-  ready: boolean;
+  onDone: () => void;
+  submitLabel: string;
+  canSubmit: boolean;
   children: React.ReactNode;
 }
 
 /** A form that sends one request, and shows any error below its fields. */
-export function CallForm({ call, done, submit, ready, children }: CallFormProps) {
-  const { busy, failure, go } = useCall(call, done);
+export function CallForm({ call, onDone, submitLabel, canSubmit, children }: CallFormProps) {
+  const { busy, failure, run } = useCall(call, onDone);
   return (
     <form
       className="call"
       onSubmit={(event) => {
         event.preventDefault();
-        if (ready && !busy) go();
+        if (canSubmit && !busy) run();
       }}
     >
       {children}
-      <button className="plain" disabled={busy || !ready}>
-        {submit}
+      <button className="plain" disabled={busy || !canSubmit}>
+        {submitLabel}
       </button>
-      <Failure text={failure} />
+      <ErrorMessage text={failure} />
     </form>
   );
 }

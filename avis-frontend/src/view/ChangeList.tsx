@@ -1,49 +1,49 @@
 import { useSyncExternalStore } from "react";
 import type { Difference, FileChange } from "../api/file";
-import { currentPulse, onPulse } from "../api/pulse";
-import { partsOf, plansOf, type ChangedPart } from "../model/difference";
+import { currentSnapshot, onSnapshot } from "../api/snapshot";
+import { groupBySubject, plansOf, type SubjectChanges } from "../model/difference";
 import { useWords, type Words } from "../words";
-import { SIGNS } from "./ChangeGraph";
-import { Commands } from "./Commands";
+import { DIFF_SIGNS } from "./ChangeGraph";
+import { TextWithCode } from "./TextWithCode";
 
-const SIGN_OF = { ADDED: "+", REMOVED: "−", CHANGED: "~", RENAMED: "~" } as const;
+const SIGN_BY_KIND = { ADDED: "+", REMOVED: "−", CHANGED: "~", RENAMED: "~" } as const;
 
 /** Lists the changes by device and microservice like `aionctl diff`, with their effects on the running services. */
 export function ChangeList({ difference }: { difference: Pick<Difference, "changes" | "workers"> }) {
   const words = useWords();
-  if (!difference.workers?.length) return <Parts changes={difference.changes} here />;
+  if (!difference.workers?.length) return <DeviceChanges changes={difference.changes} isLocal />;
   return plansOf(difference).map(({ workers, changes }) => (
     <div key={workers[0] ?? ""} className="device-plan">
       <h3>{workers.length > 0 ? words.file.onWorkers(workers) : words.file.onThisDevice}</h3>
-      {changes.length > 0 ? <Parts changes={changes} here={workers.length === 0} /> : <p className="quiet">{words.file.noDifference}</p>}
+      {changes.length > 0 ? <DeviceChanges changes={changes} isLocal={workers.length === 0} /> : <p className="quiet">{words.file.noDifference}</p>}
     </div>
   ));
 }
 
 /** Lists one device's changes. Queue lengths are known only for the local device. */
-function Parts({ changes, here }: { changes: readonly FileChange[]; here: boolean }) {
+function DeviceChanges({ changes, isLocal }: { changes: readonly FileChange[]; isLocal: boolean }) {
   const words = useWords();
   return (
     <ul className="changes">
-      {partsOf(changes).map((part) => (
-        <li key={`${part.subject} ${part.name}`}>
+      {groupBySubject(changes).map((group) => (
+        <li key={`${group.subject} ${group.name}`}>
           <h3>
             <span className="mono" aria-hidden="true">
-              {SIGNS[part.mark]}
+              {DIFF_SIGNS[group.mark]}
             </span>
-            {part.subject === "file" ? words.file.file : part.subject === "device" ? words.file.device(part.name) : part.name}
-            <span className="quiet">{part.renamedFrom ? words.file.renamedFrom(part.renamedFrom) : words.file.mark[part.mark]}</span>
+            {group.subject === "file" ? words.file.wholeDevice : group.subject === "device" ? words.file.device(group.name) : group.name}
+            <span className="quiet">{group.renamedFrom ? words.file.renamedFrom(group.renamedFrom) : words.file.mark[group.mark]}</span>
           </h3>
-          {part.lines.length > 0 && (
+          {group.lines.length > 0 && (
             <ul className="mono">
-              {part.lines.map((change, index) => (
+              {group.lines.map((change, index) => (
                 <li key={index}>
-                  {SIGN_OF[change.kind]} {textOf(change, words)}
+                  {SIGN_BY_KIND[change.kind]} {changeText(change, words)}
                 </li>
               ))}
             </ul>
           )}
-          <Effects part={part} here={here} />
+          <Effects group={group} isLocal={isLocal} />
         </li>
       ))}
     </ul>
@@ -58,10 +58,10 @@ export function ChangeLines({ changes }: { changes: readonly FileChange[] }) {
   const words = useWords();
   const lines = changes.map((change, index) => {
     const { kind, subject, name, key, before } = change;
-    const whole = kind === "RENAMED" ? words.file.renamedFrom(before) : words.file.mark[kind === "ADDED" ? "added" : "removed"];
+    const subjectText = kind === "RENAMED" ? words.file.renamedFrom(before) : words.file.mark[kind === "ADDED" ? "added" : "removed"];
     return (
       <div key={index} className="mono quiet">
-        {SIGN_OF[kind]} {subject === "device" ? words.file.device(name) : name} {key || subject === "edge" ? textOf(change, words) : whole}
+        {SIGN_BY_KIND[kind]} {subject === "device" ? words.file.device(name) : name} {key || subject === "edge" ? changeText(change, words) : subjectText}
       </div>
     );
   });
@@ -71,7 +71,7 @@ export function ChangeLines({ changes }: { changes: readonly FileChange[] }) {
       {lines.slice(0, VISIBLE_LINES)}
       {lines.length > VISIBLE_LINES && (
         <details>
-          <summary>{words.file.olderOnes(lines.length - VISIBLE_LINES)}</summary>
+          <summary>{words.file.moreCount(lines.length - VISIBLE_LINES)}</summary>
           {lines.slice(VISIBLE_LINES)}
         </details>
       )}
@@ -79,21 +79,21 @@ export function ChangeLines({ changes }: { changes: readonly FileChange[] }) {
   );
 }
 
-function textOf({ subject, key, before, after }: FileChange, words: Words): string {
-  if (subject === "edge") return words.file.handsTo(key, after || before);
+function changeText({ subject, key, before, after }: FileChange, words: Words): string {
+  if (subject === "edge") return words.file.edgeChange(key, after || before);
   return `${key}: ${[before, after].filter(Boolean).join(" → ")}`;
 }
 
-function Effects({ part, here }: { part: ChangedPart; here: boolean }) {
+function Effects({ group, isLocal }: { group: SubjectChanges; isLocal: boolean }) {
   const words = useWords();
-  const { live } = useSyncExternalStore(onPulse, currentPulse);
-  const waiting = here && part.mark === "removed" ? (live?.nodes.get(part.name)?.counts.waiting ?? 0) : 0;
-  const notes = part.effects.map((effect) => words.file.effect[effect]);
-  if (waiting > 0) notes.push(words.file.stillWait(words.format.count(waiting), part.name));
+  const { live } = useSyncExternalStore(onSnapshot, currentSnapshot);
+  const waiting = isLocal && group.mark === "removed" ? (live?.nodes.get(group.name)?.counts.waiting ?? 0) : 0;
+  const notes = group.effects.map((effect) => words.file.effect[effect]);
+  if (waiting > 0) notes.push(words.file.stillQueued(words.format.count(waiting), group.name));
   return (
     notes.length > 0 && (
       <p>
-        <Commands text={notes.join(" ")} />
+        <TextWithCode text={notes.join(" ")} />
       </p>
     )
   );

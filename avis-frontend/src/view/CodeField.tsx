@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useRef } from "react";
 import type { FileFault } from "../api/file";
 import { Editor, type ComparedText } from "../editor/editor";
 import { useWords } from "../words";
-import { PHONE, useMedia } from "./useMedia";
+import { PHONE_QUERY, useMedia } from "./useMedia";
 
 interface CodeFieldProps {
   label: string;
@@ -10,8 +10,8 @@ interface CodeFieldProps {
   /** Change this to load `text` into the editor. Otherwise the editor ignores `text`, which lags behind the typing. */
   edition?: number;
   /** Called after each edit. If it is omitted, the editor is read-only. */
-  change?: (text: string) => void;
-  submit?: () => void;
+  onChange?: (text: string) => void;
+  onSubmit?: () => void;
   faults?: readonly FileFault[];
   /** Shows the differences to this text. */
   compareWith?: ComparedText | null;
@@ -19,43 +19,43 @@ interface CodeFieldProps {
   jumpTo?: { line: number; focus: boolean } | null;
 }
 
-const NONE: readonly FileFault[] = [];
+const NO_FAULTS: readonly FileFault[] = [];
 
 /** Wraps the services.yml editor as a React component. */
-export function CodeField({ label, text, edition = 0, change, submit, faults = NONE, compareWith = null, jumpTo = null }: CodeFieldProps) {
+export function CodeField({ label, text, edition = 0, onChange, onSubmit, faults = NO_FAULTS, compareWith = null, jumpTo = null }: CodeFieldProps) {
   const words = useWords();
-  const phone = useMedia(PHONE);
-  const host = useRef<HTMLDivElement>(null);
-  const editor = useRef<Editor | null>(null);
-  const changed = useEffectEvent((next: string) => change?.(next));
-  const submitted = useEffectEvent(() => submit?.());
-  const latest = useEffectEvent(() => text);
-  const editable = change !== undefined;
+  const isPhone = useMedia(PHONE_QUERY);
+  const hostRef = useRef<HTMLDivElement>(null);
+  const editorRef = useRef<Editor | null>(null);
+  const handleChange = useEffectEvent((next: string) => onChange?.(next));
+  const handleSubmit = useEffectEvent(() => onSubmit?.());
+  const getLatestText = useEffectEvent(() => text);
+  const isEditable = onChange !== undefined;
   const { phrases } = words.file;
   useEffect(() => {
-    if (!host.current) return;
-    const created = new Editor(host.current, {
+    if (!hostRef.current) return;
+    const editor = new Editor(hostRef.current, {
       label,
-      text: latest(),
-      change: editable ? (next) => changed(next) : null,
-      submit: () => submitted(),
+      text: getLatestText(),
+      onChange: isEditable ? (next) => handleChange(next) : null,
+      onSubmit: () => handleSubmit(),
       phrases,
-      wraps: phone,
+      wrapsLines: isPhone,
     });
-    editor.current = created;
-    return () => created.end();
-  }, [label, phrases, phone, editable]);
-  useEffect(() => editor.current?.show(latest()), [edition]);
+    editorRef.current = editor;
+    return () => editor.destroy();
+  }, [label, phrases, isPhone, isEditable]);
+  useEffect(() => editorRef.current?.setText(getLatestText()), [edition]);
   // The extra dependencies repeat these effects when the editor is recreated.
-  useEffect(() => editor.current?.mark(faults), [faults, label, phrases, phone, editable]);
-  useEffect(() => editor.current?.compare(compareWith), [compareWith, label, phrases, phone, editable]);
+  useEffect(() => editorRef.current?.showFaults(faults), [faults, label, phrases, isPhone, isEditable]);
+  useEffect(() => editorRef.current?.compareWith(compareWith), [compareWith, label, phrases, isPhone, isEditable]);
   useEffect(() => {
-    if (jumpTo) editor.current?.open(jumpTo.line, jumpTo.focus);
-  }, [jumpTo, label, phrases, phone, editable]);
+    if (jumpTo) editorRef.current?.jumpToLine(jumpTo.line, jumpTo.focus);
+  }, [jumpTo, label, phrases, isPhone, isEditable]);
   return (
     <div
       className="code"
-      ref={host}
+      ref={hostRef}
       // Keep the page's shortcuts, Esc and "/", from firing in the editor.
       onKeyDown={(event) => {
         if (event.key === "Escape" || event.key === "/") event.nativeEvent.stopPropagation();

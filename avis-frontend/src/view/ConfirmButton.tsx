@@ -5,12 +5,12 @@ interface ConfirmButtonProps {
   /** Loads data that is needed before the question can be shown. */
   prepare?: () => Promise<unknown>;
   call: () => Promise<unknown>;
-  done: () => void;
+  onDone: () => void;
   /** The confirmation question, and the label of the cancel button. */
   question: string;
   cancelLabel: string;
   /** Aborts the running call. The question stays visible until the call has ended. */
-  stop?: (() => void) | undefined;
+  onAbort?: (() => void) | undefined;
   /** Whether the action is destructive. */
   danger?: boolean;
   /** The label of both the initial button and the confirm button. */
@@ -18,18 +18,18 @@ interface ConfirmButtonProps {
 }
 
 /** A button that asks for confirmation before an irreversible or bulk action. */
-export function ConfirmButton({ prepare, call, done, question, cancelLabel, stop, danger = true, children }: ConfirmButtonProps) {
-  const [open, setOpen] = useState(false);
-  if (!open && prepare) {
+export function ConfirmButton({ prepare, call, onDone, question, cancelLabel, onAbort, danger = true, children }: ConfirmButtonProps) {
+  const [isConfirming, setIsConfirming] = useState(false);
+  if (!isConfirming && prepare) {
     return (
-      <CallButton call={prepare} done={() => setOpen(true)}>
+      <CallButton call={prepare} onDone={() => setIsConfirming(true)}>
         {children}
       </CallButton>
     );
   }
-  if (!open) {
+  if (!isConfirming) {
     return (
-      <button type="button" className="plain" onClick={() => setOpen(true)}>
+      <button type="button" className="plain" onClick={() => setIsConfirming(true)}>
         {children}
       </button>
     );
@@ -39,16 +39,16 @@ export function ConfirmButton({ prepare, call, done, question, cancelLabel, stop
       <span>{question}</span>
       <CallButton
         danger={danger}
-        main
+        primary
         call={call}
-        done={() => {
-          setOpen(false);
-          done();
+        onDone={() => {
+          setIsConfirming(false);
+          onDone();
         }}
       >
         {children}
       </CallButton>
-      <button type="button" className="plain" autoFocus onClick={stop ?? (() => setOpen(false))}>
+      <button type="button" className="plain" autoFocus onClick={onAbort ?? (() => setIsConfirming(false))}>
         {cancelLabel}
       </button>
     </span>

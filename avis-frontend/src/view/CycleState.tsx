@@ -1,7 +1,7 @@
 import type { Cycle } from "../api/records";
 import { complementOf } from "../model/cycle";
 import { useWords } from "../words";
-import { Commands } from "./Commands";
+import { TextWithCode } from "./TextWithCode";
 import { Icon } from "./Icon";
 
 /** Shows the percentage of late cycles, and the percentage that the goal allows. */
@@ -10,8 +10,8 @@ export function CycleState({ cycle }: { cycle: Cycle }) {
   if (cycle.onTime === null) return <p className="quiet">{words.notMeasured(cycle.service)}</p>;
   return (
     <p className={cycle.belowGoal ? "state retry" : "state"}>
-      <Icon mark={cycle.belowGoal ? "warning" : "ok"} />
-      {words.lateShare(complementOf(cycle.onTime), complementOf(cycle.goal))}
+      <Icon icon={cycle.belowGoal ? "warning" : "ok"} />
+      {words.latePercent(complementOf(cycle.onTime), complementOf(cycle.goal))}
     </p>
   );
 }
@@ -28,10 +28,10 @@ export function CycleCause({ cycle }: { cycle: Cycle }) {
   return (
     <div>
       <p className="why">
-        {cause.means} {code === "core" && cycle.rival && words.rival(cycle.rival)}
+        {cause.description} {code === "core" && cycle.rival && words.busiestOtherProgram(cycle.rival)}
       </p>
       <p className="do quiet">
-        <Commands text={cause.todo} />
+        <TextWithCode text={cause.remedy} />
       </p>
     </div>
   );

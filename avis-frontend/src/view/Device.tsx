@@ -1,18 +1,18 @@
 import { useState } from "react";
-import * as calls from "../api/devices";
-import { allowedWith, stateOfPeer, withToggles, type Peer, type Toggles } from "../model/devices";
+import * as api from "../api/devices";
+import { applyToggles, stateOfPeer, withToggles, type Peer, type Toggles } from "../model/devices";
 import type { PeerState } from "../model/kinds";
-import { visible } from "../model/readable";
+import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { CallButton } from "./CallButton";
 import { CallForm } from "./CallForm";
-import { Icon, type Mark } from "./Icon";
+import { Icon, type IconName } from "./Icon";
 import { ServiceChoice } from "./ServiceChoice";
 import { ConfirmButton } from "./ConfirmButton";
 import { Transfers } from "./Transfers";
 
 /** The icon for each state. `crossing` means transferring, `away` unreachable, and `strange` not paired with this device. */
-const MARKS: Record<PeerState, Mark> = {
+const STATE_ICONS: Record<PeerState, IconName> = {
   connected: "running",
   crossing: "running",
   waiting: "retry",
@@ -26,51 +26,51 @@ interface DeviceProps {
   peer: Peer;
   canEdit: boolean;
   /** Called after a change, with a message to show. */
-  changed: (notice: string) => void;
+  onChanged: (notice: string) => void;
 }
 
 /** Shows another device: its state, its permissions on this device, and its transfers. `canEdit` is whether the user may make changes. */
-export function Device({ peer, canEdit, changed }: DeviceProps) {
+export function Device({ peer, canEdit, onChanged }: DeviceProps) {
   const words = useWords();
-  const [open, setOpen] = useState(false);
+  const [isEditing, setIsEditing] = useState(false);
   const { name, trusted, traffic } = peer;
   const state = stateOfPeer(peer);
-  const { bytes, count, moment } = words.format;
-  const paused = traffic?.state === "paused";
+  const { bytes, count, dateTime } = words.format;
+  const isPaused = traffic?.state === "paused";
   const details = [
-    state === "away" && trusted?.seen && words.devices.seen(moment(Date.parse(trusted.seen))),
+    state === "away" && trusted?.seen && words.devices.lastSeen(dateTime(Date.parse(trusted.seen))),
     traffic?.queued && words.devices.queued(count(traffic.queued)),
     traffic && traffic.rate > 0 && words.devices.rate(bytes(traffic.rate)),
-    traffic?.limit && words.devices.atMost(bytes(traffic.limit)),
+    traffic?.limit && words.devices.rateLimit(bytes(traffic.limit)),
   ].filter(Boolean);
   return (
     <li>
       <div className="head">
         <h2>{name}</h2>
         <p className={`state ${state === "waiting" ? "retry" : ""}`}>
-          <Icon mark={MARKS[state]} />
+          <Icon icon={STATE_ICONS[state]} />
           {words.devices.state[state]}
         </p>
       </div>
       {canEdit && (
         <p className="act">
           {traffic && (
-            <CallButton call={() => calls.pause(name, !paused)} done={() => changed("")}>
-              {paused ? words.devices.resume : words.devices.pause}
+            <CallButton call={() => api.setPaused(name, !isPaused)} onDone={() => onChanged("")}>
+              {isPaused ? words.devices.resume : words.devices.pause}
             </CallButton>
           )}
           {trusted && (
-            <button className="plain" aria-expanded={open} onClick={() => setOpen(!open)}>
-              {open ? words.devices.close : words.devices.change}
+            <button className="plain" aria-expanded={isEditing} onClick={() => setIsEditing(!isEditing)}>
+              {isEditing ? words.devices.close : words.devices.change}
             </button>
           )}
         </p>
       )}
-      {traffic?.why && <p>{visible(traffic.why)}</p>}
+      {traffic?.why && <p>{escapeHidden(traffic.why)}</p>}
       {details.length > 0 && <p className="quiet">{details.join(", ")}</p>}
       {trusted && <p className="quiet">{permissionsText(trusted.allowed, words.devices)}</p>}
       {trusted === null && state !== "strange" && <p className="quiet">{words.devices.notJoined}</p>}
-      {open && trusted && <PermissionsForm name={name} allowed={trusted.allowed} changed={changed} close={() => setOpen(false)} />}
+      {isEditing && trusted && <PermissionsForm name={name} allowed={trusted.allowed} onChanged={onChanged} onClose={() => setIsEditing(false)} />}
       {traffic && <Transfers device={name} transfers={traffic.transfers} canEdit={canEdit} />}
     </li>
   );
@@ -84,39 +84,39 @@ function permissionsText(allowed: readonly string[], words: ReturnType<typeof us
 interface PermissionsFormProps {
   name: string;
   allowed: readonly string[];
-  changed: (notice: string) => void;
-  close: () => void;
+  onChanged: (notice: string) => void;
+  onClose: () => void;
 }
 
 /**
  * Edits which microservices a device may send to. Saving applies only the changed checkboxes to the latest list, which preserves other
  * users' edits.
  */
-function PermissionsForm({ name, allowed, changed, close }: PermissionsFormProps) {
+function PermissionsForm({ name, allowed, onChanged, onClose }: PermissionsFormProps) {
   const words = useWords();
   const [toggles, setToggles] = useState<Toggles>(new Map());
-  const chosen = allowedWith(allowed, toggles);
+  const selectedServices = applyToggles(allowed, toggles);
   const save = async () => {
-    const newest = (await calls.trusted()).find((one) => one.name === name)?.allowed ?? allowed;
-    await calls.allow(name, allowedWith(newest, toggles));
+    const latestAllowed = (await api.fetchTrustedDevices()).find((device) => device.name === name)?.allowed ?? allowed;
+    await api.setAllowedServices(name, applyToggles(latestAllowed, toggles));
   };
   return (
     <div className="change">
       <CallForm
         call={save}
-        done={() => {
-          changed("");
-          close();
+        onDone={() => {
+          onChanged("");
+          onClose();
         }}
-        submit={words.devices.save}
-        ready
+        submitLabel={words.devices.save}
+        canSubmit
       >
-        <ServiceChoice chosen={chosen} choose={(next) => setToggles(withToggles(toggles, chosen, next))} />
+        <ServiceChoice selected={selectedServices} onChange={(next) => setToggles(withToggles(toggles, selectedServices, next))} />
       </CallForm>
       <ConfirmButton
-        call={() => calls.remove(name)}
-        done={() => changed(words.devices.removed(name))}
-        question={words.devices.removeAsks(name)}
+        call={() => api.removeDevice(name)}
+        onDone={() => onChanged(words.devices.removed(name))}
+        question={words.devices.confirmRemove(name)}
         cancelLabel={words.devices.no}
       >
         {words.devices.remove}

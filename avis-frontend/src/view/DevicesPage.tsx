@@ -1,5 +1,5 @@
 import { useState } from "react";
-import * as calls from "../api/devices";
+import * as api from "../api/devices";
 import { devicesHeadline, peersOf } from "../model/devices";
 import { useWords } from "../words";
 import { Device } from "./Device";
@@ -8,59 +8,59 @@ import { JoinDevice } from "./JoinDevice";
 import { StaleDataNotice } from "./StaleDataNotice";
 import { useHeadline } from "./useHeadline";
 import { usePolled } from "./usePolled";
-import { useLast } from "./useLast";
+import { useLastDefined } from "./useLastDefined";
 import { useTraffic } from "./useTraffic";
 
-const TRUST_POLL_MS = 5_000;
+const TRUST_POLL_INTERVAL_MS = 5_000;
 /** The list comes from services.yml, which rarely changes. */
-const LIST_POLL_MS = 60_000;
+const LIST_POLL_INTERVAL_MS = 60_000;
 
 /** Lists the devices with which this device exchanges kanban. `canEdit` is whether the user may make changes. */
 export function DevicesPage({ canEdit }: { canEdit: boolean }) {
   const words = useWords();
-  const [reloads, setReloads] = useState(0);
+  const [reloadCount, setReloadCount] = useState(0);
   const [notice, setNotice] = useState("");
-  const { traffic, heard, lost } = useTraffic();
-  const trust = usePolled(`trust ${reloads}`, calls.trusted, TRUST_POLL_MS);
-  const trusted = useLast(trust.value);
-  const listed = usePolled("listed", calls.listed, LIST_POLL_MS);
-  const known = trusted !== undefined || (traffic !== undefined && traffic !== null);
-  const peers = known ? peersOf(traffic ?? [], trusted, listed.value ?? []) : [];
-  const loading = !known && !trust.failure && !lost;
-  const headline = (tone: "rest" | "stale", strong: string, quiet: string) => ({ tone, strong, quiet, about: null });
+  const { traffic, receivedAt, isDisconnected } = useTraffic();
+  const trust = usePolled(`trust ${reloadCount}`, api.fetchTrustedDevices, TRUST_POLL_INTERVAL_MS);
+  const trustedDevices = useLastDefined(trust.value);
+  const listedDevices = usePolled("listed", api.fetchListedDevices, LIST_POLL_INTERVAL_MS);
+  const hasData = trustedDevices !== undefined || (traffic !== undefined && traffic !== null);
+  const peers = hasData ? peersOf(traffic ?? [], trustedDevices, listedDevices.value ?? []) : [];
+  const isLoading = !hasData && !trust.failure && !isDisconnected;
+  const headline = (tone: "rest" | "stale", title: string, detail: string) => ({ tone, title, detail, link: null });
   // Set the headline: loading, no response, connection lost, or the state of the devices.
   useHeadline(
-    loading
-      ? headline("rest", words.devices.looking, "")
-      : !known
+    isLoading
+      ? headline("rest", words.devices.loading, "")
+      : !hasData
         ? headline("stale", words.devices.noAnswer, words.tryingAgain)
-        : lost
-          ? headline("stale", heard ? words.noNews(words.format.when(heard)) : words.devices.noAnswer, words.tryingAgain)
+        : isDisconnected
+          ? headline("stale", receivedAt ? words.noUpdatesSince(words.format.eventTime(receivedAt)) : words.devices.noAnswer, words.tryingAgain)
           : devicesHeadline(peers, words),
   );
-  const changed = (text: string) => {
+  const onChanged = (text: string) => {
     setNotice(text);
-    setReloads((before) => before + 1);
+    setReloadCount((previous) => previous + 1);
   };
   return (
     <main>
       <div className="devices">
         <DeviceTabs page="devices" />
         <p role="status">{notice}</p>
-        <StaleDataNotice failure={trust.failure} heard={trust.heard} />
-        {known && peers.length === 0 && (
+        <StaleDataNotice failure={trust.failure} receivedAt={trust.receivedAt} />
+        {hasData && peers.length === 0 && (
           <div>
-            <p>{words.devices.couldGoOn}</p>
+            <p>{words.devices.introduction}</p>
             <p>{words.devices.inviteInTerminal}</p>
             <pre className="command-line">aionctl device invite --allow SERVICE</pre>
           </div>
         )}
         <ul className="peers">
           {peers.map((peer) => (
-            <Device key={peer.name} peer={peer} canEdit={canEdit} changed={changed} />
+            <Device key={peer.name} peer={peer} canEdit={canEdit} onChanged={onChanged} />
           ))}
         </ul>
-        {canEdit && <JoinDevice changed={changed} />}
+        {canEdit && <JoinDevice onChanged={onChanged} />}
       </div>
     </main>
   );

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { findLatest, keepsShowing } from "./EdgePanel";
+import { findLatest, shouldKeepShowing } from "./EdgePanel";
 
 /** A log whose pages have one key each time: `pages` by where they begin. */
 const log = { pages: new Map<string, object>(), asked: [] as string[] };
@@ -30,7 +30,7 @@ it("goes on with the search for a rare key, and keeps what it has found", async 
   log.pages.set("", { kanban: [], next: "older", reached: "2026-01-03T00:00:00Z" });
   log.pages.set("older", { kanban: [kanban], next: null, reached: null });
   let found = await findLatest("a", ["alert"]);
-  expect(found).toMatchObject({ kanban: undefined, reached: "2026-01-03T00:00:00Z" });
+  expect(found).toMatchObject({ kanban: undefined, searchedBackTo: "2026-01-03T00:00:00Z" });
   for (let minute = 0; minute < 3; minute++) {
     vi.advanceTimersByTime(60_000);
     found = await findLatest("a", ["alert"], found);
@@ -51,8 +51,8 @@ it("searches a log that is too slow once a minute", async () => {
 
 it("loads the next pictures after 10 s, and once the last ones are there", () => {
   const shown = (seconds: number, ...pictures: boolean[]) =>
-    keepsShowing({ kanban: { fileList: ["a.jpg"] }, since: performance.now() - seconds * 1_000 }, pictures.map((complete) => ({ complete })));
+    shouldKeepShowing({ kanban: { fileList: ["a.jpg"] }, shownAt: performance.now() - seconds * 1_000 }, pictures.map((complete) => ({ complete })));
   expect([shown(2, true), shown(9, true), shown(10, true)]).toEqual([true, true, false]);
   expect([shown(10, true, false), shown(59, false), shown(60, false)]).toEqual([true, true, false]);
-  expect(keepsShowing({ kanban: { fileList: [] }, since: performance.now() }, [])).toBe(false);
+  expect(shouldKeepShowing({ kanban: { fileList: [] }, shownAt: performance.now() }, [])).toBe(false);
 });

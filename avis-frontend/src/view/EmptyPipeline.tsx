@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { useWords } from "../words";
-import { toFile } from "./route";
+import { fileUrl } from "./route";
 
 const COMMAND = "aionctl apply -f services.yml";
 const EXAMPLE = `microservices:
@@ -27,13 +27,13 @@ export function EmptyPipeline() {
   };
   return (
     <div className="empty">
-      <p>{words.inFolder}</p>
+      <p>{words.runInFolder}</p>
       <p className="command">
         <code>{COMMAND}</code>
         {window.isSecureContext && <button onClick={() => void copy()}>{copied ? words.copied : words.copy}</button>}
       </p>
       <p className="or">
-        <a className="link" href={toFile()}>
+        <a className="link" href={fileUrl()}>
           {words.file.orWriteIt}
         </a>
       </p>
@@ -44,14 +44,14 @@ export function EmptyPipeline() {
         </figure>
         <figure>
           <figcaption>{words.looksLikeThis}</figcaption>
-          <Picture />
+          <ExampleGraph />
         </figure>
       </div>
     </div>
   );
 }
 
-function Picture() {
+function ExampleGraph() {
   const words = useWords();
   const box = (x: number, y: number, name: string, caption: string) => (
     <g transform={`translate(${x} ${y})`}>

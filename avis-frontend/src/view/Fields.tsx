@@ -1,8 +1,8 @@
-import { fromLocal, toLocal } from "../model/search";
+import { fromDateTimeInput, toDateTimeInput } from "../model/search";
 import { useWords } from "../words";
 
 /** The id of the search field that the shortcut `/` focuses. */
-export const LOG_TEXT = "log-text";
+export const SEARCH_FIELD_ID = "log-text";
 
 interface ChoiceProps {
   label: string;
@@ -10,22 +10,22 @@ interface ChoiceProps {
   values: readonly string[];
   /** Returns a value's label. By default, the value itself is shown. */
   labelOf?: (value: string) => string;
-  choose: (value: string) => void;
+  onSelect: (value: string) => void;
 }
 
 /** A drop-down filter with an option for any value. */
-export function Choice({ label, value, values, labelOf, choose }: ChoiceProps) {
+export function Choice({ label, value, values, labelOf, onSelect }: ChoiceProps) {
   const words = useWords();
   // Keep the current value selectable, because a service removed from services.yml is still in the log.
-  const all = !value || values.includes(value) ? values : [value, ...values];
+  const options = !value || values.includes(value) ? values : [value, ...values];
   return (
     <label>
       {label}
-      <select value={value} onChange={({ target }) => choose(target.value)}>
+      <select value={value} onChange={({ target }) => onSelect(target.value)}>
         <option value="">{words.any}</option>
-        {all.map((one) => (
-          <option key={one} value={one}>
-            {labelOf ? labelOf(one) : one}
+        {options.map((option) => (
+          <option key={option} value={option}>
+            {labelOf ? labelOf(option) : option}
           </option>
         ))}
       </select>
@@ -33,7 +33,7 @@ export function Choice({ label, value, values, labelOf, choose }: ChoiceProps) {
   );
 }
 
-const SPANS: readonly [string, number][] = [
+const TIME_RANGES: readonly [string, number][] = [
   ["15m", 15 * 60_000],
   ["1h", 3_600_000],
   ["24h", 24 * 3_600_000],
@@ -43,24 +43,24 @@ const SPANS: readonly [string, number][] = [
 interface TimeFieldsProps {
   from: string;
   to: string;
-  choose: (change: { from: string } | { to: string }) => void;
+  onSelect: (change: { from: string } | { to: string }) => void;
 }
 
 /** The fields for a search's time range. */
-export function TimeFields({ from, to, choose }: TimeFieldsProps) {
+export function TimeFields({ from, to, onSelect }: TimeFieldsProps) {
   const words = useWords();
   return (
     <>
       <label>
         {words.time}
-        <select value={from} onChange={({ target }) => choose({ from: target.value })}>
+        <select value={from} onChange={({ target }) => onSelect({ from: target.value })}>
           <option value="">{words.any}</option>
-          {SPANS.map(([value, length]) => (
+          {TIME_RANGES.map(([value, durationMs]) => (
             <option key={value} value={value}>
-              {words.last(words.format.span(length))}
+              {words.lastPeriod(words.format.roughDuration(durationMs))}
             </option>
           ))}
-          {from && !SPANS.some(([value]) => value === from) && <option value={from}>{from}</option>}
+          {from && !TIME_RANGES.some(([value]) => value === from) && <option value={from}>{from}</option>}
         </select>
       </label>
       <label className="moment">
@@ -68,9 +68,9 @@ export function TimeFields({ from, to, choose }: TimeFieldsProps) {
         <input
           key={to}
           type="datetime-local"
-          defaultValue={to && toLocal(to)}
+          defaultValue={to && toDateTimeInput(to)}
           // Apply on blur, because a partly typed date is already valid after each digit.
-          onBlur={({ target }) => target.value !== toLocal(to) && choose({ to: fromLocal(target.value) })}
+          onBlur={({ target }) => target.value !== toDateTimeInput(to) && onSelect({ to: fromDateTimeInput(target.value) })}
         />
       </label>
     </>

@@ -2,23 +2,23 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { errorMessage } from "../api/calls";
 import { getDraft, storeDraft } from "../api/drafts";
-import { apply, isEditConflict, storedFaults, type Difference, type StoredFile } from "../api/file";
+import { applyFile, isEditConflict, fetchStoredFaults, type Difference, type StoredFile } from "../api/file";
 import type { TrialRequest } from "../api/trial";
-import { toFileText, toEditorText } from "../model/breaks";
+import { toFileText, toEditorText } from "../model/lineEndings";
 import { plansOf } from "../model/difference";
-import { fileHeadline, draftOf, rebase, type Draft } from "../model/edited";
+import { fileHeadline, draftOf, rebase, type Draft } from "../model/fileDraft";
 import { definitionOf } from "../model/file";
 import { relocateFaults } from "../model/rules";
-import { trialHeadline, triableDevices } from "../model/trial";
+import { trialHeadline, affectedDevices } from "../model/trial";
 import { useWords } from "../words";
 import { deviceNow } from "../words/plantTime";
 import { ChangeGraph } from "./ChangeGraph";
 import { ChangeList } from "./ChangeList";
 import { CodeField } from "./CodeField";
-import { Commands } from "./Commands";
-import { Failure } from "./Failure";
+import { TextWithCode } from "./TextWithCode";
+import { ErrorMessage } from "./ErrorMessage";
 import { Revisions } from "./Revisions";
-import { toPipeline } from "./route";
+import { PIPELINE_URL } from "./route";
 import { useHeadline } from "./useHeadline";
 import { TrialView } from "./TrialView";
 import { usePolled } from "./usePolled";
@@ -32,10 +32,10 @@ const EXAMPLE = `microservices:
     command: [sh, -c, "while sleep 5; do date; done"]
 `;
 
-const textOf = (stored: string) => toEditorText(stored).text;
+const editorTextOf = (fileText: string) => toEditorText(fileText).text;
 
 interface FileEditorProps {
-  part: string | null;
+  serviceName: string | null;
   stored: StoredFile;
   failure: string;
   canEdit: boolean;
@@ -46,97 +46,97 @@ interface FileEditorProps {
  * Edits the current services.yml, and previews the effects of a change before it is applied. `canEdit` is whether the user may make
  * changes.
  */
-export function FileEditor({ part, stored, failure: loadFailure, canEdit, reload }: FileEditorProps) {
+export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit, reload }: FileEditorProps) {
   const words = useWords();
   // A file without a version has masked secrets, and must not be saved.
-  const editable = canEdit && stored.version !== null;
-  const [draft, setDraft] = useState<Draft>(() => (editable && getDraft<Draft>("file")) || draftOf(stored, textOf(stored.text)));
-  const [comparing, setComparing] = useState(false);
+  const isEditable = canEdit && stored.version !== null;
+  const [draft, setDraft] = useState<Draft>(() => (isEditable && getDraft<Draft>("file")) || draftOf(stored, editorTextOf(stored.text)));
+  const [isComparing, setIsComparing] = useState(false);
   const [busy, setBusy] = useState(false);
-  const [toConfirm, setToConfirm] = useState<Difference | null>(null);
+  const [differenceToConfirm, setDifferenceToConfirm] = useState<Difference | null>(null);
   const [notice, setNotice] = useState("");
   const [failure, setFailure] = useState("");
-  const [place, setPlace] = useState<{ line: number; focus: boolean } | null>(null);
+  const [jumpTarget, setJumpTarget] = useState<{ line: number; focus: boolean } | null>(null);
   // The request for a dry run ("trial") of the draft. While it is set, the trial's view replaces the editor.
-  const [toTry, setToTry] = useState<TrialRequest | null>(null);
+  const [trialRequest, setTrialRequest] = useState<TrialRequest | null>(null);
 
   // Rebase the draft if the stored file has changed.
-  const rebased = rebase(draft, stored, textOf);
+  const rebased = rebase(draft, stored, editorTextOf);
   if (rebased !== "conflict" && rebased !== draft) setDraft(rebased);
   const { base, text } = draft;
-  const before = useMemo(() => toEditorText(base.text), [base]);
-  const same = text === before.text;
+  const baseContent = useMemo(() => toEditorText(base.text), [base]);
+  const isUnchanged = text === baseContent.text;
   useEffect(() => {
-    storeDraft("file", same ? null : draft);
-  }, [draft, same]);
+    storeDraft("file", isUnchanged ? null : draft);
+  }, [draft, isUnchanged]);
   useEffect(() => {
-    if (same) return;
+    if (isUnchanged) return;
     const warn = (event: BeforeUnloadEvent) => event.preventDefault();
     window.addEventListener("beforeunload", warn);
     return () => window.removeEventListener("beforeunload", warn);
-  }, [same]);
+  }, [isUnchanged]);
 
-  const { compared, failure: checkFailure } = useDifference(editable && (!same || text.trim()) ? text : null, stored);
+  const { comparison, failure: checkFailure } = useDifference(isEditable && (!isUnchanged || text.trim()) ? text : null, stored);
   // The validation result, or null while it is outdated.
-  const current = compared?.text === text && compared.against === stored ? compared.difference : null;
-  const diskFaults = usePolled(`faults ${editable}`, async () => (editable ? [] : storedFaults()), 0).value;
-  const faults = useMemo(() => (editable ? (compared ? relocateFaults(compared.difference.faults, compared.text, text) : []) : (diskFaults ?? [])), [editable, compared, text, diskFaults]);
+  const currentDifference = comparison?.text === text && comparison.storedFile === stored ? comparison.difference : null;
+  const diskFaults = usePolled(`faults ${isEditable}`, async () => (isEditable ? [] : fetchStoredFaults()), 0).value;
+  const faults = useMemo(() => (isEditable ? (comparison ? relocateFaults(comparison.difference.faults, comparison.text, text) : []) : (diskFaults ?? [])), [isEditable, comparison, text, diskFaults]);
   const hasErrors = faults.some(({ severity }) => severity === "ERROR");
-  const trial = useTrial(toTry, words.trial.brokeOff);
-  const checked = editable ? current && { faults, changes: plansOf(current).flatMap((plan) => plan.changes).length } : { faults, changes: 0 };
-  useHeadline(trial ? trialHeadline(trial, words) : fileHeadline({ stored, same, checked, failure: loadFailure }, words));
+  const trial = useTrial(trialRequest, words.trial.connectionLost);
+  const validation = isEditable ? currentDifference && { faults, changeCount: plansOf(currentDifference).flatMap((plan) => plan.changes).length } : { faults, changeCount: 0 };
+  useHeadline(trial ? trialHeadline(trial, words) : fileHeadline({ stored, isUnchanged, validation, failure: loadFailure }, words));
 
   // Jump once to the microservice that the URL names.
-  const [shownPart, setShownPart] = useState<string | null>(null);
-  if (part !== shownPart) {
-    setShownPart(part);
-    const definition = part ? definitionOf(text, part) : null;
-    if (definition) setPlace({ line: definition.line, focus: true });
+  const [lastJumpedService, setLastJumpedService] = useState<string | null>(null);
+  if (serviceName !== lastJumpedService) {
+    setLastJumpedService(serviceName);
+    const definition = serviceName ? definitionOf(text, serviceName) : null;
+    if (definition) setJumpTarget({ line: definition.line, focus: true });
   }
 
-  const change = (next: string) => {
-    setDraft((old) => ({ ...old, text: next }));
+  const onChange = (next: string) => {
+    setDraft((previous) => ({ ...previous, text: next }));
     setNotice("");
     setFailure("");
   };
   const replaceText = (next: string) => {
-    setDraft((old) => draftOf(stored, next, old));
-    setComparing(false);
+    setDraft((previous) => draftOf(stored, next, previous));
+    setIsComparing(false);
     setFailure("");
   };
   // Apply is enabled for a validated text without errors or conflicts that changes something.
-  const canApply = editable && !busy && !hasErrors && current !== null && rebased !== "conflict" && (!same || current.changed);
+  const canApply = isEditable && !busy && !hasErrors && currentDifference !== null && rebased !== "conflict" && (!isUnchanged || currentDifference.changed);
   // The confirmation belongs to one diff result, so it disappears when the text or the stored file changes.
-  const confirming = canApply && toConfirm === current;
-  const submit = async (confirmed = false) => {
+  const isConfirming = canApply && differenceToConfirm === currentDifference;
+  const submit = async (isConfirmed = false) => {
     if (!canApply || base.version === null) return;
-    const mustAsk = current.endsEverything && !confirmed;
-    setToConfirm(mustAsk ? current : null);
+    const mustAsk = currentDifference.endsEverything && !isConfirmed;
+    setDifferenceToConfirm(mustAsk ? currentDifference : null);
     if (mustAsk) return;
     setBusy(true);
     setFailure("");
     try {
-      const done = await apply(toFileText(text, before.form), base.version);
-      if (!done.faults.some(({ severity }) => severity === "ERROR")) setNotice(words.file.applied(words.format.seconds(deviceNow())));
-      setComparing(false);
-    } catch (reason) {
+      const result = await applyFile(toFileText(text, baseContent.format), base.version);
+      if (!result.faults.some(({ severity }) => severity === "ERROR")) setNotice(words.file.applied(words.format.timeOfDay(deviceNow())));
+      setIsComparing(false);
+    } catch (error) {
       // An edit conflict needs no message here, because the reload below reveals it.
-      if (!isEditConflict(reason)) setFailure(errorMessage(reason));
+      if (!isEditConflict(error)) setFailure(errorMessage(error));
     }
     await reload();
     setBusy(false);
   };
   // The first device that the change affects, for the dry run: "" is this device, and undefined means that there is nothing to try.
-  const [device] = current && canApply ? triableDevices(current) : [];
+  const [trialDevice] = currentDifference && canApply ? affectedDevices(currentDifference) : [];
   const tryButton = useRef<HTMLButtonElement>(null);
-  const leaveTrial = (applying: boolean) => {
-    flushSync(() => setToTry(null));
+  const leaveTrial = (shouldApply: boolean) => {
+    flushSync(() => setTrialRequest(null));
     tryButton.current?.focus();
-    if (applying) void submit();
+    if (shouldApply) void submit();
   };
-  const other = useMemo(
-    () => (comparing ? { text: before.text, buttons: { keep: words.file.keep, take: words.file.take } } : null),
-    [comparing, before, words],
+  const comparedText = useMemo(
+    () => (isComparing ? { text: baseContent.text, buttons: { keep: words.file.keepMine, take: words.file.takeTheirs } } : null),
+    [isComparing, baseContent, words],
   );
 
   const editor = (
@@ -149,34 +149,34 @@ export function FileEditor({ part, stored, failure: loadFailure, canEdit, reload
               type="button"
               className="plain"
               onClick={() => {
-                setDraft((old) => ({ ...old, base: stored }));
-                setComparing(true);
+                setDraft((previous) => ({ ...previous, base: stored }));
+                setIsComparing(true);
               }}
             >
               {words.file.compareBoth}
             </button>
-            <button type="button" className="plain" onClick={() => replaceText(textOf(stored.text))}>
-              {words.file.takeAll}
+            <button type="button" className="plain" onClick={() => replaceText(editorTextOf(stored.text))}>
+              {words.file.takeAllTheirs}
             </button>
           </p>
         )}
-        {comparing && <p role="status">{words.file.comparing}</p>}
-        {canEdit && !editable && (
+        {isComparing && <p role="status">{words.file.comparing}</p>}
+        {canEdit && !isEditable && (
           <p>
-            <Commands text={words.file.hidden} />
+            <TextWithCode text={words.file.secretsMasked} />
           </p>
         )}
         <CodeField
           label={words.file.title}
           text={text}
           edition={draft.edition}
-          {...(editable && { change })}
-          submit={() => void submit()}
-          faults={editable ? faults : undefined}
-          compareWith={other}
-          jumpTo={place}
+          {...(isEditable && { onChange })}
+          onSubmit={() => void submit()}
+          faults={isEditable ? faults : undefined}
+          compareWith={comparedText}
+          jumpTo={jumpTarget}
         />
-        {editable ? (
+        {isEditable ? (
           <>
             <p className="act">
               {!text.trim() && (
@@ -191,40 +191,40 @@ export function FileEditor({ part, stored, failure: loadFailure, canEdit, reload
                 type="button"
                 className="plain"
                 ref={tryButton}
-                disabled={device === undefined}
-                onClick={() => setToTry({ text, since: "24h", device: device ?? "", run: [] })}
+                disabled={trialDevice === undefined}
+                onClick={() => setTrialRequest({ text, since: "24h", device: trialDevice ?? "", run: [] })}
               >
                 {words.trial.tryIt}
               </button>
-              {!same && (
-                <button type="button" className="plain" onClick={() => replaceText(textOf(stored.text))}>
+              {!isUnchanged && (
+                <button type="button" className="plain" onClick={() => replaceText(editorTextOf(stored.text))}>
                   {words.file.discard}
                 </button>
               )}
               <span role="status">{busy ? words.file.applying : notice}</span>
               {notice && (
-                <a className="link" href={toPipeline}>
+                <a className="link" href={PIPELINE_URL}>
                   {words.file.seePipeline}
                 </a>
               )}
             </p>
-            {confirming && (
+            {isConfirming && (
               <p className="act notice" role="alert">
                 <span>{words.file.endsEverything}</span>
                 <button type="button" onClick={() => void submit(true)}>
                   {words.file.endAll}
                 </button>
-                <button type="button" className="plain" autoFocus onClick={() => setToConfirm(null)}>
-                  {words.file.no}
+                <button type="button" className="plain" autoFocus onClick={() => setDifferenceToConfirm(null)}>
+                  {words.file.cancel}
                 </button>
               </p>
             )}
-            <p className="quiet hint">{words.file.keys}</p>
+            <p className="quiet hint">{words.file.keyboardHelp}</p>
           </>
         ) : (
-          !canEdit && <p className="quiet">{words.file.showOnly}</p>
+          !canEdit && <p className="quiet">{words.file.readOnlyHint}</p>
         )}
-        <Failure text={failure ? `${words.file.cantApply} ${failure}` : checkFailure} />
+        <ErrorMessage text={failure ? `${words.file.cantApply} ${failure}` : checkFailure} />
       </section>
       <aside>
         {faults.length > 0 && (
@@ -233,8 +233,8 @@ export function FileEditor({ part, stored, failure: loadFailure, canEdit, reload
             <ul className="file-faults">
               {faults.map(({ severity, line, message, hint }, index) => (
                 <li key={index}>
-                  {editable ? (
-                    <button type="button" className={`link ${severity.toLowerCase()}`} onClick={() => setPlace({ line, focus: true })}>
+                  {isEditable ? (
+                    <button type="button" className={`link ${severity.toLowerCase()}`} onClick={() => setJumpTarget({ line, focus: true })}>
                       {words.file.fault(`${line}`, message, hint)}
                     </button>
                   ) : (
@@ -246,13 +246,13 @@ export function FileEditor({ part, stored, failure: loadFailure, canEdit, reload
             </ul>
           </section>
         )}
-        {!same && !hasErrors && compared && (
-          <section aria-busy={!current}>
-            <h2>{words.file.differs}</h2>
-            {compared.difference.changes.length > 0 ? (
+        {!isUnchanged && !hasErrors && comparison && (
+          <section aria-busy={!currentDifference}>
+            <h2>{words.file.applyChangesTitle}</h2>
+            {comparison.difference.changes.length > 0 ? (
               <>
-                <ChangeGraph difference={compared.difference} />
-                <ChangeList difference={compared.difference} />
+                <ChangeGraph difference={comparison.difference} />
+                <ChangeList difference={comparison.difference} />
               </>
             ) : (
               <p className="quiet">{words.file.noDifference}</p>
@@ -266,8 +266,8 @@ export function FileEditor({ part, stored, failure: loadFailure, canEdit, reload
   return (
     <>
       {editor}
-      {trial && compared && (
-        <TrialView trial={trial} difference={compared.difference} rerun={setToTry} back={() => leaveTrial(false)} apply={canApply ? () => leaveTrial(true) : null} />
+      {trial && comparison && (
+        <TrialView trial={trial} difference={comparison.difference} onRerun={setTrialRequest} onBack={() => leaveTrial(false)} onApply={canApply ? () => leaveTrial(true) : null} />
       )}
     </>
   );

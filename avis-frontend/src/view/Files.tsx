@@ -1,8 +1,8 @@
-import * as calls from "../api/calls";
-import { visible } from "../model/readable";
+import * as api from "../api/calls";
+import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { usePolled } from "./usePolled";
-import { useLast } from "./useLast";
+import { useLastDefined } from "./useLastDefined";
 
 const MAX_FILES = 20;
 
@@ -13,7 +13,7 @@ export function Files({ files }: { files: readonly { name: string; link: string 
     <ul className="files">
       {files.slice(0, MAX_FILES).map(({ name, link }, index) => (
         // Keyed by position, so that the next kanban's files replace these in place.
-        <File key={index} name={visible(name.split("/").at(-1) || name)} link={link} />
+        <FileEntry key={index} name={escapeHidden(name.split("/").at(-1) || name)} link={link} />
       ))}
       {files.length > MAX_FILES && <li className="quiet">{words.andMore(words.format.count(files.length - MAX_FILES))}</li>}
     </ul>
@@ -22,16 +22,16 @@ export function Files({ files }: { files: readonly { name: string; link: string 
 
 /** Loads and shows a kanban's files by id. The previous files stay until the new ones arrive, to avoid flicker. */
 export function KanbanFiles({ id }: { id: string }) {
-  const { value, failure } = usePolled(`kanban ${id}`, () => calls.kanban(id), 0);
-  const last = useLast(value);
+  const { value, failure } = usePolled(`kanban ${id}`, () => api.fetchKanban(id), 0);
+  const last = useLastDefined(value);
   if (failure) return <p className="quiet">{failure}</p>;
   return last ? <Files files={last.files} /> : null;
 }
-function File(file: { name: string; link: string }) {
+function FileEntry(file: { name: string; link: string }) {
   const words = useWords();
-  const { value: newest, failure } = usePolled(file.link, async () => ({ ...file, ...(await calls.fileInfo(file.link)) }), 0);
-  const value = useLast(newest);
-  if (!value || failure) {
+  const { value: loadedInfo, failure } = usePolled(file.link, async () => ({ ...file, ...(await api.fetchFileInfo(file.link)) }), 0);
+  const info = useLastDefined(loadedInfo);
+  if (!info || failure) {
     return (
       <li>
         {file.name}
@@ -39,9 +39,9 @@ function File(file: { name: string; link: string }) {
       </li>
     );
   }
-  const { name, link } = value;
-  const size = value.bytes !== null && <span className="quiet">{words.format.bytes(value.bytes)}</span>;
-  if (value.type.startsWith("image/")) {
+  const { name, link } = info;
+  const size = info.bytes !== null && <span className="quiet">{words.format.bytes(info.bytes)}</span>;
+  if (info.type.startsWith("image/")) {
     return (
       <li className="picture">
         <a href={link} target="_blank" rel="noreferrer">
@@ -54,8 +54,8 @@ function File(file: { name: string; link: string }) {
   }
   return (
     <li>
-      {value.type.startsWith("video/") && <video src={link} controls preload="none" aria-label={name} />}
-      {value.type.startsWith("audio/") && <audio src={link} controls preload="none" aria-label={name} />}
+      {info.type.startsWith("video/") && <video src={link} controls preload="none" aria-label={name} />}
+      {info.type.startsWith("audio/") && <audio src={link} controls preload="none" aria-label={name} />}
       <a className="link" href={link} download={name} title={words.download}>
         {name}
       </a>

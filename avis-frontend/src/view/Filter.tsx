@@ -1,7 +1,7 @@
 import { useWords } from "../words";
 
 /** A search field that filters a list while the user types. */
-export function Filter({ text, change }: { text: string; change: (text: string) => void }) {
+export function Filter({ text, onChange }: { text: string; onChange: (text: string) => void }) {
   const { filter } = useWords().trend;
-  return <input type="search" className="narrowing" aria-label={filter} placeholder={filter} value={text} onChange={({ target }) => change(target.value)} />;
+  return <input type="search" className="narrowing" aria-label={filter} placeholder={filter} value={text} onChange={({ target }) => onChange(target.value)} />;
 }

@@ -1,27 +1,27 @@
 import { useEffect, useEffectEvent, useMemo, useState } from "react";
-import type { Group } from "../model/graph";
+import type { GraphGroup } from "../model/graph";
 import { layOut } from "../model/layout";
-import { MARGIN, columnsIn, leftOf, lineOf, overlap } from "../model/lines";
-import type { Live } from "../model/live";
-import { BOX } from "../model/slots";
-import { inTrouble, type ServiceState } from "../model/state";
+import { MARGIN_PX, fitColumns, leftOf, lineOf, overlaps } from "../model/lines";
+import type { LiveState } from "../model/live";
+import { BOX_HEIGHT_PX } from "../model/slots";
+import { isInTrouble, type ServiceState } from "../model/state";
 import { useWords } from "../words";
 import { Box } from "./Box";
 import { GraphEdgeLine, Rate } from "./GraphEdgeLine";
 import { boxId } from "./route";
-import { missesCycles, alarmsText, nodeText } from "./says";
-import { SCROLL_STEP, useSize } from "./useSize";
+import { missesCycles, alarmsText, nodeText } from "./statusText";
+import { SCROLL_STEP_PX, useSize } from "./useSize";
 import { useWallZoom } from "./useWallZoom";
 
 interface GraphProps {
-  graph: Pick<Group, "nodes" | "edges">;
-  live: Live;
+  graph: Pick<GraphGroup, "nodes" | "edges">;
+  live: LiveState;
   /** Whether `live` is out of date. The animation then stops, and the boxes show the time of the data. */
-  stale: boolean;
+  isStale: boolean;
   /** The selection: one node, or the two ends of an edge. */
-  chosen: readonly string[];
+  selection: readonly string[];
   /** The ids of the services that match the search. */
-  hits: ReadonlySet<string>;
+  matches: ReadonlySet<string>;
   label: string;
 }
 
@@ -29,42 +29,42 @@ interface GraphProps {
  * Traffic is drawn as small cards that move along the edges. Above this many active edges the cards stand still, to spare slow machines.
  * Their spacing still shows the rate.
  */
-const MAX_ANIMATED = 60;
+const MAX_ANIMATED_EDGES = 60;
 /** The minimum scale for a graph that needs scrolling anyway. */
 const MIN_SCALE = 0.7;
 /** The smallest scale to which a graph is shrunk so that it fits without scrolling. Names are then 11 pixels high. */
 const LEGIBLE_SCALE = 0.55;
 const MAX_SCALE = 2;
 /** The margin around the viewport within which everything is kept up to date. */
-const OVERSCAN = 200;
+const OVERSCAN_PX = 200;
 const ZOOM_STEP = 1.25;
 /** Rate labels are hidden where more edges than this enter one box, because they would be ambiguous. */
-const MAX_LABELLED = 4;
+const MAX_LABELLED_EDGES = 4;
 /** The space above the first row, plus the space for queue labels below the last. */
-const PADDING = 96;
-const NOT_KNOWN: ServiceState = { kind: "waiting", at: null, time: null, reason: "", instances: 0 };
+const VERTICAL_PADDING_PX = 96;
+const UNKNOWN_STATE: ServiceState = { kind: "waiting", at: null, timeKind: null, reason: "", instanceCount: 0 };
 
 /** The maximum number of cards drawn for a queue. This many fill even the longest edge. */
 const MAX_CARDS = 60;
 /** Returns the number of cards to draw. It is rounded for long queues and small scales; the exact number is below the box. */
-const cardsOf = (waiting: number, tiny: boolean) => {
-  const step = tiny ? 20 : waiting > 10 ? 5 : 1;
+const cardCountOf = (waiting: number, isTiny: boolean) => {
+  const step = isTiny ? 20 : waiting > 10 ? 5 : 1;
   return Math.min(MAX_CARDS, Math.ceil(waiting / step) * step);
 };
 
-function reveal(id: string | undefined) {
+function scrollToBox(id: string | undefined) {
   if (id) document.getElementById(boxId(id))?.scrollIntoView({ block: "nearest", inline: "nearest" });
 }
 
 /** Draws the live pipeline as boxes and edges. It scrolls to the first problem initially, and then follows the selection. */
-export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
+export function Graph({ graph, live, isStale, selection, matches, label }: GraphProps) {
   const words = useWords();
-  const { frame, width, height, left, top } = useSize();
+  const { measureRef, width, height, left, top } = useSize();
   const [zoom, setZoom] = useState<number | null>(null);
   const layout = useMemo(() => layOut(graph), [graph]);
-  const columns = columnsIn(width, layout.columns, layout.ways.size > 0);
+  const columns = fitColumns(width, layout.columnCount, layout.routes.size > 0);
   const lines = useMemo(
-    () => new Map([...layout.ways].map(([id, way]) => [id, lineOf(way, { box: columns.box, gap: columns.gap })])),
+    () => new Map([...layout.routes].map(([id, route]) => [id, lineOf(route, { box: columns.box, gap: columns.gap })])),
     [layout, columns.box, columns.gap],
   );
   const inDegree = useMemo(() => {
@@ -72,46 +72,46 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
     for (const { to } of graph.edges) count.set(to, (count.get(to) ?? 0) + 1);
     return count;
   }, [graph]);
-  const graphWidth = leftOf(columns, layout.columns) - columns.gap;
+  const graphWidth = leftOf(columns, layout.columnCount) - columns.gap;
   // The zoom factor of a wall display, or null elsewhere. Nobody scrolls a wall display, so a small pipeline is enlarged to fill it.
-  const wall = useWallZoom();
-  const widthScale = (width - 2 * MARGIN) / graphWidth;
-  const fitScale = Math.min(wall ? MAX_SCALE : 1, widthScale, (height - PADDING) / layout.height);
-  const legible = LEGIBLE_SCALE / (wall ?? 1);
+  const wallZoom = useWallZoom();
+  const widthScale = (width - 2 * MARGIN_PX) / graphWidth;
+  const fitScale = Math.min(wallZoom ? MAX_SCALE : 1, widthScale, (height - VERTICAL_PADDING_PX) / layout.height);
+  const minLegibleScale = LEGIBLE_SCALE / (wallZoom ?? 1);
   // Use the user's zoom, or else fit the whole graph if it stays legible. Otherwise the graph scrolls.
-  const scale = zoom ?? (fitScale >= legible ? fitScale : Math.max(MIN_SCALE, wall ? 0 : Math.min(1, widthScale)));
-  const [first] = chosen;
-  const ready = width > 0;
+  const scale = zoom ?? (fitScale >= minLegibleScale ? fitScale : Math.max(MIN_SCALE, wallZoom ? 0 : Math.min(1, widthScale)));
+  const [selectedId] = selection;
+  const isMeasured = width > 0;
   const scrollToStart = useEffectEvent(() => {
-    reveal(first ?? layout.order.find((id) => inTrouble(live.nodes.get(id)?.state.kind ?? "waiting")) ?? layout.order[0]);
+    scrollToBox(selectedId ?? layout.order.find((id) => isInTrouble(live.nodes.get(id)?.state.kind ?? "waiting")) ?? layout.order[0]);
   });
   useEffect(() => {
-    if (ready) scrollToStart();
-  }, [ready]);
-  useEffect(() => reveal(first), [first]);
+    if (isMeasured) scrollToStart();
+  }, [isMeasured]);
+  useEffect(() => scrollToBox(selectedId), [selectedId]);
   // An edge's `cardGap` is 0 without traffic.
-  const moving = !stale && graph.edges.filter(({ id }) => (live.edges.get(id)?.gap ?? 0) > 0).length <= MAX_ANIMATED;
+  const isAnimated = !isStale && graph.edges.filter(({ id }) => (live.edges.get(id)?.cardGap ?? 0) > 0).length <= MAX_ANIMATED_EDGES;
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
-  const tiny = scale < legible;
+  const isTiny = scale < minLegibleScale;
   // Render only the edges near the viewport, because they change every second. All boxes stay, for keyboard and screen readers.
-  const near = {
-    left: (left - OVERSCAN) / scale,
-    top: (top - OVERSCAN) / scale,
-    right: (left + SCROLL_STEP + width + OVERSCAN) / scale,
-    bottom: (top + SCROLL_STEP + height + OVERSCAN) / scale,
+  const renderArea = {
+    left: (left - OVERSCAN_PX) / scale,
+    top: (top - OVERSCAN_PX) / scale,
+    right: (left + SCROLL_STEP_PX + width + OVERSCAN_PX) / scale,
+    bottom: (top + SCROLL_STEP_PX + height + OVERSCAN_PX) / scale,
   };
   const edges = graph.edges.flatMap((edge) => {
     const line = lines.get(edge.id);
-    return line && overlap(line.area, near) ? [{ ...edge, line }] : [];
+    return line && overlaps(line.area, renderArea) ? [{ ...edge, line }] : [];
   });
-  const classNames = tiny ? "canvas far" : "canvas";
+  const classNames = isTiny ? "canvas far" : "canvas";
 
   return (
-    <div className="graph" ref={frame}>
+    <div className="graph" ref={measureRef}>
       {width > 0 && (
-        <div className="extent" style={{ width: graphWidth * scale + 2 * MARGIN, height: layout.height * scale + PADDING }}>
+        <div className="extent" style={{ width: graphWidth * scale + 2 * MARGIN_PX, height: layout.height * scale + VERTICAL_PADDING_PX }}>
           <div className={classNames} style={{ transform: `scale(${scale})`, "--scale": scale } as React.CSSProperties}>
-            <svg className={moving ? "lines moving" : "lines"} width={graphWidth} height={layout.height} aria-hidden="true">
+            <svg className={isAnimated ? "lines moving" : "lines"} width={graphWidth} height={layout.height} aria-hidden="true">
               {edges.map(({ id, from, to, line }) => {
                 const target = live.nodes.get(to);
                 return (
@@ -120,61 +120,61 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
                     from={from}
                     to={to}
                     path={line.path}
-                    reversedPath={line.fromDoor}
-                    gap={live.edges.get(id)?.gap ?? 0}
-                    waiting={cardsOf(target?.waiting ?? 0, tiny)}
+                    reversedPath={line.reversedPath}
+                    cardGap={live.edges.get(id)?.cardGap ?? 0}
+                    queuedCards={cardCountOf(target?.waiting ?? 0, isTiny)}
                     level={target?.queue ?? "none"}
-                    chosen={chosen.length === 2 && chosen[0] === from && chosen[1] === to}
+                    isSelected={selection.length === 2 && selection[0] === from && selection[1] === to}
                   />
                 );
               })}
             </svg>
             <div aria-hidden="true">
               {/* The rates are unreadable at a small scale. */}
-              {!tiny &&
+              {!isTiny &&
                 edges.map(({ id, to, line }) => {
                   const edge = live.edges.get(id);
-                  const flows = edge && edge.gap > 0 && live.nodes.get(to)?.queue !== "blocked";
-                  const bundled = line.label.steep && (inDegree.get(to) ?? 0) > MAX_LABELLED;
-                  return flows && !bundled && <Rate key={id} {...line.label} text={words.format.rate(edge.rate)} />;
+                  const hasTraffic = edge && edge.cardGap > 0 && live.nodes.get(to)?.queue !== "blocked";
+                  const isCrowded = line.label.isSteep && (inDegree.get(to) ?? 0) > MAX_LABELLED_EDGES;
+                  return hasTraffic && !isCrowded && <Rate key={id} {...line.label} text={words.format.rate(edge.rate)} />;
                 })}
             </div>
             <ol aria-label={label}>
               {layout.order.map((id) => {
                 const node = nodes.get(id);
-                const place = layout.boxes.get(id);
-                if (!node || !place) return null;
-                const x = leftOf(columns, place.column);
+                const position = layout.boxes.get(id);
+                if (!node || !position) return null;
+                const x = leftOf(columns, position.column);
                 const state = live.nodes.get(id);
                 const waiting = state?.waiting ?? 0;
                 const growth = Math.round(state?.growth ?? 0);
-                const kind = node.device ? "away" : stale ? "stale" : (state?.state.kind ?? NOT_KNOWN.kind);
+                const kind = node.device ? "away" : isStale ? "stale" : (state?.state.kind ?? UNKNOWN_STATE.kind);
                 return (
                   <Box
                     key={id}
                     node={node}
                     left={x}
-                    top={place.y}
+                    top={position.y}
                     width={columns.box}
                     kind={kind}
-                    late={!stale && missesCycles(state)}
-                    alarms={stale ? "" : alarmsText(live, id, words)}
+                    missesCycles={!isStale && missesCycles(state)}
+                    alarmsText={isStale ? "" : alarmsText(live, id, words)}
                     status={
                       node.device
-                        ? words.on(node.device)
-                        : stale
-                          ? words.asOf(words.format.when(live.at))
+                        ? words.onDevice(node.device)
+                        : isStale
+                          ? words.asOf(words.format.eventTime(live.at))
                           : state
                             ? nodeText(state, live.at, words)
                             : words.state.waiting
                     }
-                    instances={state?.state.instances ?? 1}
-                    backlog={waiting > 0 ? words.waits(words.format.count(waiting)) : ""}
-                    growth={growth > 0 ? words.more(words.format.count(growth)) : ""}
+                    instanceCount={state?.state.instanceCount ?? 1}
+                    backlog={waiting > 0 ? words.waitingCount(words.format.count(waiting)) : ""}
+                    growth={growth > 0 ? words.queueGrowth(words.format.count(growth)) : ""}
                     level={state?.queue ?? "none"}
-                    chosen={chosen.length === 1 && chosen[0] === id}
-                    hit={hits.has(id)}
-                    near={!tiny && overlap({ left: x, top: place.y, right: x + columns.box, bottom: place.y + BOX }, near)}
+                    isSelected={selection.length === 1 && selection[0] === id}
+                    isMatch={matches.has(id)}
+                    isNearViewport={!isTiny && overlaps({ left: x, top: position.y, right: x + columns.box, bottom: position.y + BOX_HEIGHT_PX }, renderArea)}
                   />
                 );
               })}
@@ -182,7 +182,7 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
           </div>
         </div>
       )}
-      {(zoom !== null || fitScale < (wall ? legible : 1)) && (
+      {(zoom !== null || fitScale < (wallZoom ? minLegibleScale : 1)) && (
         <p className="zoom">
           <button onClick={() => setZoom(Math.max(0.1, scale / ZOOM_STEP))} aria-label={words.zoomOut}>
             −

@@ -1,34 +1,34 @@
 import { memo } from "react";
-import { toEdge } from "./route";
+import { edgeUrl } from "./route";
 
 interface GraphEdgeLineProps {
   from: string;
   to: string;
   path: string;
   reversedPath: string;
-  gap: number;
+  cardGap: number;
   /** The number of queued cards to draw in front of the receiver, and the CSS class that styles them. */
-  waiting: number;
+  queuedCards: number;
   level: string;
-  chosen: boolean;
+  isSelected: boolean;
 }
 
-const CARD_WIDTH = 6;
+const CARD_WIDTH_PX = 6;
 
 /**
- * Draws an edge of the graph with its kanban cards, `gap` pixels apart. Queued cards follow `reversedPath`, so that they line up from the
- * receiver backwards. The edge is clickable but not a tab stop: keyboard users reach it from the service panels.
+ * Draws an edge of the graph with its kanban cards, `cardGap` pixels apart. Queued cards follow `reversedPath`, so that they line up from
+ * the receiver backwards. The edge is clickable but not a tab stop: keyboard users reach it from the service panels.
  */
 export const GraphEdgeLine = memo(function GraphEdgeLine(props: GraphEdgeLineProps) {
-  const { from, to, path, reversedPath, gap, waiting, level, chosen } = props;
+  const { from, to, path, reversedPath, cardGap, queuedCards, level, isSelected } = props;
   return (
-    <a href={toEdge(from, to)} tabIndex={-1} className={chosen ? "edge chosen" : "edge"}>
+    <a href={edgeUrl(from, to)} tabIndex={-1} className={isSelected ? "edge chosen" : "edge"}>
       <path className="reach" d={path} />
-      <path className={gap > 0 || waiting > 0 ? "rail" : "rail still"} d={path} />
-      {gap > 0 && level !== "blocked" && (
-        <path className="cards" d={path} strokeDasharray={`${CARD_WIDTH} ${gap - CARD_WIDTH}`} style={{ "--gap": `${gap}px` } as React.CSSProperties} />
+      <path className={cardGap > 0 || queuedCards > 0 ? "rail" : "rail still"} d={path} />
+      {cardGap > 0 && level !== "blocked" && (
+        <path className="cards" d={path} strokeDasharray={`${CARD_WIDTH_PX} ${cardGap - CARD_WIDTH_PX}`} style={{ "--gap": `${cardGap}px` } as React.CSSProperties} />
       )}
-      {waiting > 0 && <path className={`queue ${level}`} d={reversedPath} strokeDasharray={`${"6 3 ".repeat(waiting - 1)}6 9999`} />}
+      {queuedCards > 0 && <path className={`queue ${level}`} d={reversedPath} strokeDasharray={`${"6 3 ".repeat(queuedCards - 1)}6 9999`} />}
     </a>
   );
 });
@@ -36,7 +36,7 @@ export const GraphEdgeLine = memo(function GraphEdgeLine(props: GraphEdgeLinePro
 interface RateProps {
   x: number;
   y: number;
-  steep: boolean;
+  isSteep: boolean;
   /** The formatted rate, so that the label renders again only when its text changes. */
   text: string;
 }
@@ -44,9 +44,9 @@ interface RateProps {
 /**
  * Renders an edge's rate label. It is HTML because changing text inside the SVG lays out all edges again, which takes 80 ms for 400 edges.
  */
-export const Rate = memo(function Rate({ x, y, steep, text }: RateProps) {
+export const Rate = memo(function Rate({ x, y, isSteep, text }: RateProps) {
   return (
-    <span className={steep ? "rate beside" : "rate"} style={{ left: x, top: y }}>
+    <span className={isSteep ? "rate beside" : "rate"} style={{ left: x, top: y }}>
       {text}
     </span>
   );

@@ -1,51 +1,51 @@
-import * as calls from "../api/health";
+import * as api from "../api/health";
 import type { DeviceHealth } from "../api/health";
-import { visible } from "../model/readable";
+import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { DeviceTabs } from "./DeviceTabs";
 import { Icon } from "./Icon";
 import { StaleDataNotice } from "./StaleDataNotice";
 import { usePolled } from "./usePolled";
 
-const POLL_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 
 /** Shows the device's health alerts, its daily disk writes, and on Kubernetes the health of AION's pods. */
 export function HealthPage() {
   const words = useWords();
-  const { value, failure, heard } = usePolled("health", calls.health, POLL_MS);
+  const { value, failure, receivedAt } = usePolled("health", api.fetchHealth, POLL_INTERVAL_MS);
   return (
     <main>
       <div className="disk">
         <DeviceTabs page="health" />
-        <StaleDataNotice failure={failure} heard={heard} />
+        <StaleDataNotice failure={failure} receivedAt={receivedAt} />
         {!value && !failure && <p className="quiet">{words.loading}</p>}
-        {value && <Findings found={value} />}
+        {value && <Findings report={value} />}
         <Pods />
       </div>
     </main>
   );
 }
 
-function Findings({ found: { troubles, writes, callFailure } }: { found: DeviceHealth }) {
+function Findings({ report: { troubles, writes, callFailure } }: { report: DeviceHealth }) {
   const { health, format } = useWords();
   return (
     <>
       <section aria-label={health.troubles}>
         <h2>{health.troubles}</h2>
-        {callFailure ? <p className="bad">{visible(callFailure)}</p> : troubles.length === 0 && <p>{health.noTrouble}</p>}
+        {callFailure ? <p className="bad">{escapeHidden(callFailure)}</p> : troubles.length === 0 && <p>{health.noTrouble}</p>}
         <ul className="findings">
-          {troubles.map(({ code, worker, subject, text, reason, since, cure }) => (
+          {troubles.map(({ code, worker, subject, text, reason, since, cure: remedy }) => (
             <li key={[code, worker, subject, reason].join()}>
-              <b>{visible(worker ? `${worker}: ${text}` : (health.headlines[code]?.(subject) ?? text))}</b>
-              <p className="quiet">{[since && format.when(Date.parse(since)), visible(reason)].filter(Boolean).join(": ")}</p>
-              {cure && <p>{visible(cure)}</p>}
+              <b>{escapeHidden(worker ? `${worker}: ${text}` : (health.headlines[code]?.(subject) ?? text))}</b>
+              <p className="quiet">{[since && format.eventTime(Date.parse(since)), escapeHidden(reason)].filter(Boolean).join(": ")}</p>
+              {remedy && <p>{escapeHidden(remedy)}</p>}
             </li>
           ))}
         </ul>
       </section>
       <section aria-label={health.writes}>
         <h2>{health.writes}</h2>
-        <p>{!writes ? health.noDisk : writes.bytesPerDay === null ? health.notYet : health.aDay((writes.bytesPerDay / 1e9).toFixed(1), writes.disk, writes.card)}</p>
+        <p>{!writes ? health.writesUnknown : writes.bytesPerDay === null ? health.writesNotYetKnown : health.writesPerDay((writes.bytesPerDay / 1e9).toFixed(1), writes.disk, writes.card)}</p>
       </section>
     </>
   );
@@ -53,19 +53,19 @@ function Findings({ found: { troubles, writes, callFailure } }: { found: DeviceH
 
 function Pods() {
   const words = useWords().health;
-  const { value = [], failure, heard } = usePolled("pods", calls.pods, POLL_MS);
+  const { value = [], failure, receivedAt } = usePolled("pods", api.fetchPods, POLL_INTERVAL_MS);
   if (value.length === 0 && !failure) return null;
   return (
     <section aria-label={words.pods}>
       <h2>{words.pods}</h2>
-      <StaleDataNotice failure={failure} heard={heard} />
+      <StaleDataNotice failure={failure} receivedAt={receivedAt} />
       <ul className="findings">
         {value.map(({ service, pod, node, health, version, commit, standby }) => (
           <li key={pod || service}>
             <div className="head">
               <b>{standby ? `${service} (${words.standby})` : service}</b>
               <p className={health === "UP" ? "state" : "state failed"}>
-                <Icon mark={failure ? "stale" : health === "UP" ? "running" : "failed"} />
+                <Icon icon={failure ? "stale" : health === "UP" ? "running" : "failed"} />
                 {words.states[health] ?? health}
               </p>
             </div>

@@ -1,19 +1,19 @@
-import type { Tone } from "../model/answer";
+import type { Tone } from "../model/headline";
 import type { StateKind } from "../model/state";
 
-export type Mark = StateKind | "ok" | "warning";
+export type IconName = StateKind | "ok" | "warning";
 
 /** A status icon. It is hidden from screen readers, because a text always accompanies it. */
-export function Icon({ mark, className = "" }: { mark: Mark; className?: string }) {
+export function Icon({ icon, className = "" }: { icon: IconName; className?: string }) {
   return (
     <svg className={`icon ${className}`} viewBox="0 0 16 16" aria-hidden="true">
-      {SHAPES[mark]}
+      {SHAPES[icon]}
     </svg>
   );
 }
 
 const ring = <circle cx="8" cy="8" r="5" className="stroked" />;
-const SHAPES: Record<Mark, React.ReactNode> = {
+const SHAPES: Record<IconName, React.ReactNode> = {
   running: <circle cx="8" cy="8" r="5" />,
   starting: (
     <>
@@ -48,4 +48,4 @@ const SHAPES: Record<Mark, React.ReactNode> = {
   ok: <path className="stroked" d="M2.5 8.5 6.5 12.5 13.5 4" />,
 };
 
-export const markOf: Record<Tone, Mark> = { ok: "ok", bad: "failed", warn: "retry", note: "warning", rest: "waiting", stale: "stale" };
+export const TONE_ICONS: Record<Tone, IconName> = { ok: "ok", bad: "failed", warn: "retry", note: "warning", rest: "waiting", stale: "stale" };

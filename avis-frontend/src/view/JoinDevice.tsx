@@ -1,19 +1,19 @@
 import { useState } from "react";
-import * as calls from "../api/devices";
+import * as api from "../api/devices";
 import { useWords } from "../words";
 import { CallForm } from "./CallForm";
-import { Commands } from "./Commands";
+import { TextWithCode } from "./TextWithCode";
 import { ServiceChoice } from "./ServiceChoice";
 
 /** Shows both sides of pairing two devices: creating an invitation code, and entering one. */
-export function JoinDevice({ changed }: { changed: (notice: string) => void }) {
+export function JoinDevice({ onChanged }: { onChanged: (notice: string) => void }) {
   const words = useWords();
   return (
     <section aria-label={words.devices.joinTitle}>
       <h2>{words.devices.joinTitle}</h2>
       <div className="ways-in">
         <Invite />
-        <Join changed={changed} />
+        <Join onChanged={onChanged} />
       </div>
     </section>
   );
@@ -21,15 +21,15 @@ export function JoinDevice({ changed }: { changed: (notice: string) => void }) {
 
 function Invite() {
   const words = useWords();
-  const [allowed, allow] = useState<readonly string[]>([]);
+  const [allowed, setAllowed] = useState<readonly string[]>([]);
   const [address, setAddress] = useState("");
   const [code, setCode] = useState("");
   return (
     <div>
       <h3>{words.devices.invite}</h3>
-      <p className="quiet">{words.devices.inviteMeans}</p>
-      <CallForm call={async () => setCode(await calls.invite(allowed, address.trim()))} done={() => {}} submit={words.devices.makeCode} ready>
-        <ServiceChoice chosen={allowed} choose={allow} />
+      <p className="quiet">{words.devices.inviteHelp}</p>
+      <CallForm call={async () => setCode(await api.createInvitation(allowed, address.trim()))} onDone={() => {}} submitLabel={words.devices.makeCode} canSubmit>
+        <ServiceChoice selected={allowed} onChange={setAllowed} />
         <label>
           {words.devices.address}
           <input value={address} placeholder={words.devices.addressHint} onChange={({ target }) => setAddress(target.value)} />
@@ -39,7 +39,7 @@ function Invite() {
         {code && (
           <>
             <p className="invitation">{code}</p>
-            <p className="quiet">{words.devices.codeMeans}</p>
+            <p className="quiet">{words.devices.codeHelp}</p>
             <pre className="command-line">aionctl device join {code}</pre>
           </>
         )}
@@ -48,33 +48,33 @@ function Invite() {
   );
 }
 
-function Join({ changed }: { changed: (notice: string) => void }) {
+function Join({ onChanged }: { onChanged: (notice: string) => void }) {
   const words = useWords();
-  const [allowed, allow] = useState<readonly string[]>([]);
+  const [allowed, setAllowed] = useState<readonly string[]>([]);
   const [code, setCode] = useState("");
-  const [name, setName] = useState("");
+  const [joinedName, setJoinedName] = useState("");
   return (
     <div>
       <h3>{words.devices.join}</h3>
       <p className="quiet">
-        <Commands text={words.devices.joinMeans} />
+        <TextWithCode text={words.devices.joinHelp} />
       </p>
       <CallForm
-        call={async () => setName((await calls.join(code.trim(), allowed)).name)}
-        done={() => {
+        call={async () => setJoinedName((await api.joinDevice(code.trim(), allowed)).name)}
+        onDone={() => {
           setCode("");
-          changed("");
+          onChanged("");
         }}
-        submit={words.devices.joinNow}
-        ready={code.trim() !== ""}
+        submitLabel={words.devices.joinNow}
+        canSubmit={code.trim() !== ""}
       >
         <label>
           {words.devices.code}
           <input value={code} autoComplete="off" spellCheck={false} placeholder="192.168.1.20:11012/7K3M-9QXT-2BVN-RH5C" onChange={({ target }) => setCode(target.value)} />
         </label>
-        <ServiceChoice chosen={allowed} choose={allow} />
+        <ServiceChoice selected={allowed} onChange={setAllowed} />
       </CallForm>
-      <p role="status">{name && words.devices.hasJoined(name)}</p>
+      <p role="status">{joinedName && words.devices.hasJoined(joinedName)}</p>
     </div>
   );
 }

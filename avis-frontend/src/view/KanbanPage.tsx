@@ -1,17 +1,17 @@
 import { useEffect, useEffectEvent, useRef } from "react";
-import * as calls from "../api/calls";
+import * as api from "../api/calls";
 import type { LoggedKanban, Service } from "../api/records";
-import { kanbanPages } from "../api/results";
-import type { StatusLine, Facts } from "../model/answer";
-import { summary } from "../model/metadata";
-import { visible } from "../model/readable";
-import { isEmptySearch, queryOf, type Search } from "../model/search";
-import { BY_HAND } from "../model/timeline";
+import { kanbanPageFetcher } from "../api/results";
+import type { Headline, DeviceFacts } from "../model/headline";
+import { summarizeMetadata } from "../model/metadata";
+import { escapeHidden } from "../model/safeText";
+import { isEmptySearch, toSearchQuery, type KanbanSearch } from "../model/search";
+import { MANUAL_SENDER } from "../model/timeline";
 import { machineOf } from "../model/trend";
 import { useWords, type Words } from "../words";
 import { deviceNow } from "../words/plantTime";
-import { Failure } from "./Failure";
-import { toFlow, toSend } from "./route";
+import { ErrorMessage } from "./ErrorMessage";
+import { flowUrl, sendUrl } from "./route";
 import { SaveResults } from "./SaveResults";
 import { SearchForm } from "./SearchForm";
 import { useHeadline } from "./useHeadline";
@@ -23,65 +23,65 @@ const MAX_RESULTS = 1_000;
 /** Number of consecutive empty result pages after which the search continues only on request. */
 const MAX_EMPTY_PAGES = 3;
 /** How often the headline polls for a newer kanban. The list is not refreshed, so it stays still while being read. */
-const NEWEST_POLL_MS = 5_000;
+const NEWEST_POLL_INTERVAL_MS = 5_000;
 
 interface KanbanPageProps {
-  search: Search;
+  search: KanbanSearch;
   services: readonly Service[];
-  facts: Facts | undefined;
+  facts: DeviceFacts | undefined;
   canEdit: boolean;
 }
 
 /** Searches the kanban log. Shows the newest results first and loads more on scrolling. `canEdit` is whether the user may make changes. */
 export function KanbanPage({ search, services, facts, canEdit }: KanbanPageProps) {
   const words = useWords();
-  const found = useSearch(queryOf(search));
+  const results = useSearch(toSearchQuery(search));
   // `next` is the cursor for older results.
-  const { kanban, next, busy, failure, vain, heard, oldest, more } = found;
-  const all = isEmptySearch(search);
-  const newest = usePolled(`newest ${all}`, async () => (all ? (await calls.search("limit=1")).kanban[0] : undefined), all ? NEWEST_POLL_MS : 0);
-  useHeadline(pageHeadline(search, found, newest, facts, words));
-  const full = kanban.length >= MAX_RESULTS;
-  const autoLoads = next !== null && !failure && !full && vain < MAX_EMPTY_PAGES;
+  const { kanban, next, busy, failure, emptyPageCount, receivedAt, oldest, loadMore } = results;
+  const isUnfiltered = isEmptySearch(search);
+  const newest = usePolled(`newest ${isUnfiltered}`, async () => (isUnfiltered ? (await api.searchKanban("limit=1")).kanban[0] : undefined), isUnfiltered ? NEWEST_POLL_INTERVAL_MS : 0);
+  useHeadline(pageHeadline(search, results, newest, facts, words));
+  const isAtLimit = kanban.length >= MAX_RESULTS;
+  const shouldAutoLoad = next !== null && !failure && !isAtLimit && emptyPageCount < MAX_EMPTY_PAGES;
 
-  const end = useRef<HTMLDivElement>(null);
-  const loadOlder = useEffectEvent(more);
+  const listEnd = useRef<HTMLDivElement>(null);
+  const onEndVisible = useEffectEvent(loadMore);
   useEffect(() => {
-    if (!end.current || !autoLoads || busy) return;
+    if (!listEnd.current || !shouldAutoLoad || busy) return;
     // Create a new observer after each page: its initial callback reports whether the end of the list is still in view.
-    const observer = new IntersectionObserver(([entry]) => entry?.isIntersecting && loadOlder(), { rootMargin: "400px" });
-    observer.observe(end.current);
+    const observer = new IntersectionObserver(([entry]) => entry?.isIntersecting && onEndVisible(), { rootMargin: "400px" });
+    observer.observe(listEnd.current);
     return () => observer.disconnect();
-  }, [autoLoads, busy, kanban.length]);
+  }, [shouldAutoLoad, busy, kanban.length]);
 
   return (
     <main>
       <div className="log">
         <SearchForm search={search} services={services}>
-          {heard !== null && <span className="quiet">{words.asOf(words.format.when(heard))}</span>}
-          {oldest && <span className="quiet">{words.logReaches(words.format.moment(Date.parse(oldest)))}</span>}
-          <button type="button" className="link" onClick={found.again}>
+          {receivedAt !== null && <span className="quiet">{words.asOf(words.format.eventTime(receivedAt))}</span>}
+          {oldest && <span className="quiet">{words.logReaches(words.format.dateTime(Date.parse(oldest)))}</span>}
+          <button type="button" className="link" onClick={results.restart}>
             {words.refresh}
           </button>
-          <SaveResults key={queryOf(search)} pages={kanbanPages(queryOf(search))} name="aion-kanban.jsonl" />
+          <SaveResults key={toSearchQuery(search)} fetchPage={kanbanPageFetcher(toSearchQuery(search))} fileName="aion-kanban.jsonl" />
           {canEdit && (
-            <a className="link" href={toSend()}>
+            <a className="link" href={sendUrl()}>
               {words.sendTitle}
             </a>
           )}
         </SearchForm>
         <ol className="found" aria-label={words.kanban} aria-busy={busy}>
-          {kanban.map((one) => (
-            <Row key={one.id} kanban={one} />
+          {kanban.map((entry) => (
+            <Row key={entry.id} kanban={entry} />
           ))}
         </ol>
-        <div ref={end} className="end">
-          <Failure text={failure} />
-          {full && <p className="quiet">{words.enough}</p>}
+        <div ref={listEnd} className="end">
+          <ErrorMessage text={failure} />
+          {isAtLimit && <p className="quiet">{words.resultLimitReached}</p>}
           {busy && <p className="quiet">{words.loading}</p>}
-          {!busy && !full && next !== null && (
-            <button type="button" className="plain" onClick={more}>
-              {failure ? words.tryAgain : words.older}
+          {!busy && !isAtLimit && next !== null && (
+            <button type="button" className="plain" onClick={loadMore}>
+              {failure ? words.tryAgain : words.loadOlder}
             </button>
           )}
         </div>
@@ -92,64 +92,64 @@ export function KanbanPage({ search, services, facts, canEdit }: KanbanPageProps
 
 /** Builds the headline: the number of results or, without search conditions, the newest kanban. */
 function pageHeadline(
-  search: Search,
-  { kanban, next, reached, busy, failure }: ReturnType<typeof useSearch>,
+  search: KanbanSearch,
+  { kanban, next, searchedBackTo, busy, failure }: ReturnType<typeof useSearch>,
   polled: Polled<LoggedKanban | undefined>,
-  facts: Facts | undefined,
+  facts: DeviceFacts | undefined,
   words: Words,
-): StatusLine {
-  const { count, when, moment } = words.format;
+): Headline {
+  const { count, eventTime, dateTime } = words.format;
   const newest = polled.value ?? kanban[0];
-  const back = reached ? words.searchedBack(moment(Date.parse(reached))) : "";
-  if (facts?.logLag && !failure) return logBehind(facts.logLag, words);
+  const searchedBackText = searchedBackTo ? words.searchedBack(dateTime(Date.parse(searchedBackTo))) : "";
+  if (facts?.logLagMs && !failure) return logLagHeadline(facts.logLagMs, words);
   if (!newest) {
-    if (failure) return { tone: "stale", strong: words.searchFailed, quiet: "", about: null };
-    if (busy) return { tone: "rest", strong: words.searching, quiet: back, about: null };
-    return { tone: "rest", strong: isEmptySearch(search) ? words.logEmpty : words.noneFound, quiet: back, about: null };
+    if (failure) return { tone: "stale", title: words.searchFailed, detail: "", link: null };
+    if (busy) return { tone: "rest", title: words.searching, detail: searchedBackText, link: null };
+    return { tone: "rest", title: isEmptySearch(search) ? words.logEmpty : words.noneFound, detail: searchedBackText, link: null };
   }
   if (!isEmptySearch(search)) {
-    return { tone: "ok", strong: words.foundKanban(count(kanban.length), next !== null), quiet: next === null ? "" : back, about: null };
+    return { tone: "ok", title: words.foundKanban(count(kanban.length), next !== null), detail: next === null ? "" : searchedBackText, link: null };
   }
-  if (polled.failure && polled.heard) return { tone: "stale", strong: words.noNews(when(polled.heard)), quiet: words.tryingAgain, about: null };
+  if (polled.failure && polled.receivedAt) return { tone: "stale", title: words.noUpdatesSince(eventTime(polled.receivedAt)), detail: words.tryingAgain, link: null };
   const dead = facts?.dead ?? 0;
-  const strong = words.newest(nameOf(newest.service, words), newest.at ? when(Date.parse(newest.at)) : "");
-  return { tone: "ok", strong, quiet: dead > 0 ? words.givenUp(count(dead)) : "", about: dead > 0 ? "parked" : null, changing: true };
+  const title = words.newestKanban(senderLabel(newest.service, words), newest.at ? eventTime(Date.parse(newest.at)) : "");
+  return { tone: "ok", title, detail: dead > 0 ? words.givenUp(count(dead)) : "", link: dead > 0 ? "parked" : null, isVolatile: true };
 }
 
 /** Returns the headline for a kanban log that lags behind. It takes precedence over other headlines about the log. */
-export const logBehind = (lag: number, words: Words): StatusLine => ({
+export const logLagHeadline = (lagMs: number, words: Words): Headline => ({
   tone: "note",
-  strong: words.logBehind(words.format.span(lag)),
-  quiet: words.notStoredYet,
-  about: null,
+  title: words.logBehind(words.format.roughDuration(lagMs)),
+  detail: words.notStoredYet,
+  link: null,
 });
 
-export const nameOf = (service: string, words: Words) => (service === BY_HAND ? words.byHand : visible(service));
+export const senderLabel = (service: string, words: Words) => (service === MANUAL_SENDER ? words.byHand : escapeHidden(service));
 
 /** Times more recent than this are shown without a date. */
-const DATELESS_SPAN = 20 * 3_600_000;
-const isRecent = (time: number) => deviceNow() - time < DATELESS_SPAN;
+const DATELESS_SPAN_MS = 20 * 3_600_000;
+const isRecent = (time: number) => deviceNow() - time < DATELESS_SPAN_MS;
 
 function Row({ kanban }: { kanban: LoggedKanban }) {
   const words = useWords();
   // `bodyError` is the reason why the log lacks the kanban's body, or empty.
-  const { id, flow, service, number, key, at, metadata, fileList, bad } = kanban;
+  const { id, flow, service, number: instanceNumber, key, at, metadata, fileList, bad: bodyError } = kanban;
   const { thing } = machineOf(service, metadata);
   const time = at ? Date.parse(at) : 0;
-  const { seconds, moment, count } = words.format;
+  const { timeOfDay, dateTime, count } = words.format;
   return (
     <li>
-      <a href={toFlow(flow, id)}>
+      <a href={flowUrl(flow, id)}>
         <time className="mono" dateTime={at ?? ""}>
-          {isRecent(time) ? seconds(time) : moment(time)}
+          {isRecent(time) ? timeOfDay(time) : dateTime(time)}
         </time>
         <b>
-          {nameOf(service, words)}
-          {number > 1 && <span className="quiet"> {number}</span>}
-          {thing !== service && <span className="quiet"> {visible(thing)}</span>}
+          {senderLabel(service, words)}
+          {instanceNumber > 1 && <span className="quiet"> {instanceNumber}</span>}
+          {thing !== service && <span className="quiet"> {escapeHidden(thing)}</span>}
         </b>
-        <span className="quiet key">{visible(key)}</span>
-        <span className="what">{visible(bad) || summary(metadata) || <span className="quiet">{words.nothingIn}</span>}</span>
+        <span className="quiet key">{escapeHidden(key)}</span>
+        <span className="what">{escapeHidden(bodyError) || summarizeMetadata(metadata) || <span className="quiet">{words.noOutputKanban}</span>}</span>
         {fileList.length > 0 && <span className="quiet">{words.fileCount(count(fileList.length))}</span>}
       </a>
     </li>

@@ -1,17 +1,17 @@
-import * as calls from "../api/calls";
+import * as api from "../api/calls";
 import { useWords } from "../words";
 import { Files } from "./Files";
-import { Part } from "./Panel";
-import { toFlow } from "./route";
+import { PanelSection } from "./Panel";
+import { flowUrl } from "./route";
 import { usePolled } from "./usePolled";
 
 /** The interval is long, because a picture can be several megabytes. */
-const POLL_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 /** Number of recent kanban to search for a picture. */
 const RECENT_COUNT = 50;
-const PICTURE = /\.(jpe?g|png|gif|webp|avif|bmp)$/i;
+const PICTURE_FILE = /\.(jpe?g|png|gif|webp|avif|bmp)$/i;
 
-interface Latest {
+interface PictureKanban {
   id: string;
   flow: string;
   at: string | null;
@@ -21,23 +21,23 @@ interface Latest {
 /** Shows the latest picture that a microservice sent. Renders nothing if there is none. */
 export function LatestPicture({ service }: { service: string }) {
   const words = useWords();
-  const { value } = usePolled<Latest | null>(`picture ${service}`, (before) => latestPicture(service, before), POLL_MS);
+  const { value } = usePolled<PictureKanban | null>(`picture ${service}`, (previous) => fetchLatestPicture(service, previous), POLL_INTERVAL_MS);
   if (!value?.picture) return null;
   return (
-    <Part title={words.latestPicture} beside={value.at && words.format.when(Date.parse(value.at))}>
+    <PanelSection title={words.latestPicture} aside={value.at && words.format.eventTime(Date.parse(value.at))}>
       <Files files={[value.picture]} />
-      <a className="link" href={toFlow(value.flow, value.id)}>
+      <a className="link" href={flowUrl(value.flow, value.id)}>
         {words.openFlow}
       </a>
-    </Part>
+    </PanelSection>
   );
 }
 
-export async function latestPicture(service: string, before: Latest | null | undefined): Promise<Latest | null> {
-  const finished = await calls.latestOutput(service, RECENT_COUNT);
-  const kanban = finished.find(({ fileList }) => fileList.some((name) => PICTURE.test(name)));
+export async function fetchLatestPicture(service: string, previous: PictureKanban | null | undefined): Promise<PictureKanban | null> {
+  const recentKanban = await api.fetchLatestKanban(service, RECENT_COUNT);
+  const kanban = recentKanban.find(({ fileList }) => fileList.some((name) => PICTURE_FILE.test(name)));
   // Keep the current picture, even if it is older than all the kanban that were searched.
-  if (!kanban || kanban.id === before?.id) return before ?? null;
-  const { files } = await calls.kanban(kanban.id);
-  return { id: kanban.id, flow: kanban.flow, at: kanban.at, picture: files.find(({ name }) => PICTURE.test(name)) };
+  if (!kanban || kanban.id === previous?.id) return previous ?? null;
+  const { files } = await api.fetchKanban(kanban.id);
+  return { id: kanban.id, flow: kanban.flow, at: kanban.at, picture: files.find(({ name }) => PICTURE_FILE.test(name)) };
 }

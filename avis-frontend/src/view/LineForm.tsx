@@ -1,12 +1,12 @@
 import { useState } from "react";
 import type { Service, LogWriter } from "../api/records";
-import { linePages } from "../api/results";
-import { isEmptySearch, queryOf, type LineSearch } from "../model/search";
+import { linePageFetcher } from "../api/results";
+import { isEmptySearch, toSearchQuery, type LineSearch } from "../model/search";
 import { useWords } from "../words";
-import { Choice, LOG_TEXT, TimeFields } from "./Fields";
-import { navigate, toLogs } from "./route";
+import { Choice, SEARCH_FIELD_ID, TimeFields } from "./Fields";
+import { navigate, logsUrl } from "./route";
 import { SaveResults } from "./SaveResults";
-import { PHONE, useMedia } from "./useMedia";
+import { PHONE_QUERY, useMedia } from "./useMedia";
 
 const LEVELS = ["error", "warning", "info", "debug"] as const;
 
@@ -19,32 +19,32 @@ interface LineFormProps {
 /** The log search form. A filter applies immediately, and the search text applies on Enter. */
 export function LineForm({ search, services, writers }: LineFormProps) {
   const words = useWords();
-  const phone = useMedia(PHONE);
+  const isPhone = useMedia(PHONE_QUERY);
   const [text, setText] = useState(search.text);
-  const [searched, setSearched] = useState(search.text);
-  if (searched !== search.text) {
-    setSearched(search.text);
+  const [appliedText, setAppliedText] = useState(search.text);
+  if (appliedText !== search.text) {
+    setAppliedText(search.text);
     setText(search.text);
   }
-  const submit = (change: Partial<LineSearch>) => navigate(toLogs({ ...search, text: text.trim(), ...change }));
+  const submit = (change: Partial<LineSearch>) => navigate(logsUrl({ ...search, text: text.trim(), ...change }));
   // Combine both lists: a removed service may still have log lines, and a new one has none yet.
   const names = [...new Set([...services.map(({ name }) => name), ...writers.map(({ service }) => service)])].sort();
   const instances = services.find(({ name }) => name === search.service)?.instances ?? [];
   const numbers = [...new Set(instances.map(({ number }) => `${number}`))];
-  const choices = (
+  const filters = (
     <>
-      <Choice label={words.service} value={search.service} values={names} choose={(service) => submit({ service, number: "" })} />
+      <Choice label={words.service} value={search.service} values={names} onSelect={(service) => submit({ service, number: "" })} />
       {(numbers.length > 1 || search.number) && (
-        <Choice label={words.number} value={search.number} values={numbers} choose={(number) => submit({ number })} />
+        <Choice label={words.instanceNumber} value={search.number} values={numbers} onSelect={(number) => submit({ number })} />
       )}
       <Choice
         label={words.level}
         value={search.level}
         values={LEVELS}
-        labelOf={(level) => LEVELS.filter((one) => one === level).map(words.andWorse)[0] ?? level}
-        choose={(level) => submit({ level })}
+        labelOf={(level) => LEVELS.filter((candidate) => candidate === level).map(words.minLevel)[0] ?? level}
+        onSelect={(level) => submit({ level })}
       />
-      <TimeFields from={search.from} to={search.to} choose={submit} />
+      <TimeFields from={search.from} to={search.to} onSelect={submit} />
     </>
   );
   const hasFilters = !isEmptySearch({ ...search, text: "" });
@@ -60,22 +60,22 @@ export function LineForm({ search, services, writers }: LineFormProps) {
     >
       <label className="wide">
         {words.lineText}
-        <input id={LOG_TEXT} type="search" value={text} onChange={({ target }) => setText(target.value)} />
+        <input id={SEARCH_FIELD_ID} type="search" value={text} onChange={({ target }) => setText(target.value)} />
       </label>
-      {!phone && choices}
+      {!isPhone && filters}
       <p className="act">
         <button type="submit">{words.search}</button>
         {!isEmptySearch(search) && (
-          <a className="link" href={toLogs()}>
-            {words.allKanban}
+          <a className="link" href={logsUrl()}>
+            {words.clearSearch}
           </a>
         )}
-        <SaveResults key={queryOf(search)} pages={linePages(queryOf(search))} name="aion-logs.txt" />
+        <SaveResults key={toSearchQuery(search)} fetchPage={linePageFetcher(toSearchQuery(search))} fileName="aion-logs.txt" />
       </p>
-      {phone && (
+      {isPhone && (
         <details className="choices" open={hasFilters || undefined}>
-          <summary className="link">{words.choices}</summary>
-          <div className="ask">{choices}</div>
+          <summary className="link">{words.filtersLabel}</summary>
+          <div className="ask">{filters}</div>
         </details>
       )}
     </form>

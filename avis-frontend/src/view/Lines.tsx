@@ -1,27 +1,27 @@
 import { memo, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
-import type { Chunk, LogBuffer } from "../model/written";
+import type { Chunk, LogBuffer } from "../model/logBuffer";
 import { useWords } from "../words";
 import { Line } from "./Line";
 import { lineId } from "./route";
 
 interface LinesProps {
-  written: LogBuffer;
+  buffer: LogBuffer;
   label: string;
   /** The search text to highlight. */
   highlight: string;
   /** Returns the URL of a line's context page. Must be a stable reference, or every line is rendered again. */
   hrefOf: (id: string) => string;
   /** The id of the line to scroll to. By default the view starts at the newest line. */
-  hit?: string;
+  targetId?: string;
   /** Loads older or newer lines. Undefined if there are no more, or while a request is running. */
   loadOlder?: (() => void) | undefined;
   loadNewer?: (() => void) | undefined;
   /** Called on scrolling with whether the view follows the newest lines. */
-  onFollow?: (follows: boolean) => void;
+  onFollow?: (isFollowing: boolean) => void;
   /** Reloads the newest lines. Used when there is a gap between them and the loaded lines. */
   reload?: () => void;
   /** Content to render above the oldest line. */
-  before?: React.ReactNode;
+  header?: React.ReactNode;
 }
 
 /** Distance from either end, in pixels, at which more lines are loaded. */
@@ -35,102 +35,102 @@ const FOLLOW_PX = 24;
  * A virtualized list of log lines with the newest at the bottom, as in a terminal. As lines are added or removed, the view stays at the end
  * or, if the user has scrolled up, at the topmost visible line.
  */
-export function Lines({ written, label, highlight, hrefOf, hit, loadOlder, loadNewer, onFollow, reload, before }: LinesProps) {
+export function Lines({ buffer, label, highlight, hrefOf, targetId, loadOlder, loadNewer, onFollow, reload, header }: LinesProps) {
   const words = useWords();
-  const frame = useRef<HTMLDivElement>(null);
-  const content = useRef<HTMLDivElement>(null);
+  const viewportRef = useRef<HTMLDivElement>(null);
+  const contentRef = useRef<HTMLDivElement>(null);
   const anchor = useRef<{ element: Element; top: number } | "end">("end");
   const lastScrollTop = useRef(0);
 
-  const distanceToEnd = (box: HTMLElement) => box.scrollHeight - box.scrollTop - box.clientHeight;
+  const distanceToEnd = (viewport: HTMLElement) => viewport.scrollHeight - viewport.scrollTop - viewport.clientHeight;
   // Scrolls so that the anchor, which is a line or the end of the list, stays in place.
   const restoreScroll = () => {
-    const box = frame.current;
-    if (!box) return;
-    const { current: at } = anchor;
-    if (at === "end") box.scrollTop = box.scrollHeight;
-    else if (at.element.isConnected) box.scrollTop += at.element.getBoundingClientRect().top - at.top;
-    lastScrollTop.current = box.scrollTop;
+    const viewport = viewportRef.current;
+    if (!viewport) return;
+    const { current: currentAnchor } = anchor;
+    if (currentAnchor === "end") viewport.scrollTop = viewport.scrollHeight;
+    else if (currentAnchor.element.isConnected) viewport.scrollTop += currentAnchor.element.getBoundingClientRect().top - currentAnchor.top;
+    lastScrollTop.current = viewport.scrollTop;
   };
   const fetchMore = () => {
-    const box = frame.current;
-    if (!box || box.clientHeight === 0) return;
-    if (box.scrollTop < PRELOAD_PX) loadOlder?.();
-    if (distanceToEnd(box) < PRELOAD_PX) loadNewer?.();
+    const viewport = viewportRef.current;
+    if (!viewport || viewport.clientHeight === 0) return;
+    if (viewport.scrollTop < PRELOAD_PX) loadOlder?.();
+    if (distanceToEnd(viewport) < PRELOAD_PX) loadNewer?.();
   };
-  const scrolled = () => {
-    const box = frame.current;
-    if (!box) return;
+  const onScroll = () => {
+    const viewport = viewportRef.current;
+    if (!viewport) return;
     // New lines may already have been appended, so stop following only if the user actually scrolled up.
-    const stillAtEnd = anchor.current === "end" && box.scrollTop >= lastScrollTop.current;
+    const stillAtEnd = anchor.current === "end" && viewport.scrollTop >= lastScrollTop.current;
     // Follow only if the list ends with the newest line, and no particular line was requested.
-    const follows = (stillAtEnd || distanceToEnd(box) <= FOLLOW_PX) && !loadNewer && !hit && !written.behind;
-    anchor.current = follows ? "end" : (anchorIn(box) ?? anchor.current);
-    lastScrollTop.current = box.scrollTop;
-    onFollow?.(follows);
+    const isFollowing = (stillAtEnd || distanceToEnd(viewport) <= FOLLOW_PX) && !loadNewer && !targetId && !buffer.hasDiscardedNew;
+    anchor.current = isFollowing ? "end" : (firstVisibleLine(viewport) ?? anchor.current);
+    lastScrollTop.current = viewport.scrollTop;
+    onFollow?.(isFollowing);
     fetchMore();
   };
   // Restore the scroll position synchronously, before the user can scroll further.
   useLayoutEffect(restoreScroll);
-  const resized = useEffectEvent(restoreScroll);
+  const onResize = useEffectEvent(restoreScroll);
   useEffect(() => {
-    const observer = new ResizeObserver(() => resized());
-    for (const { current } of [frame, content]) if (current) observer.observe(current);
+    const observer = new ResizeObserver(() => onResize());
+    for (const { current } of [viewportRef, contentRef]) if (current) observer.observe(current);
     return () => observer.disconnect();
   }, []);
   useEffect(fetchMore);
   useEffect(() => {
-    if (!hit) return;
-    const element = document.getElementById(lineId(hit));
+    if (!targetId) return;
+    const element = document.getElementById(lineId(targetId));
     element?.scrollIntoView({ block: "center" });
     element?.querySelector("a")?.focus({ preventScroll: true });
-  }, [hit]);
+  }, [targetId]);
 
-  const toNewest = () => {
-    frame.current?.focus({ preventScroll: true });
+  const jumpToNewest = () => {
+    viewportRef.current?.focus({ preventScroll: true });
     anchor.current = "end";
-    if (written.behind) reload?.();
+    if (buffer.hasDiscardedNew) reload?.();
     else restoreScroll();
   };
 
   return (
     <>
       <div
-        ref={frame}
+        ref={viewportRef}
         className="lines-read"
         role="region"
         aria-label={label}
         tabIndex={0}
-        onScroll={scrolled}
+        onScroll={onScroll}
         onKeyDown={(event) => {
           if (event.key !== "ArrowUp" && event.key !== "ArrowDown") return;
-          const next = nextLink(event.currentTarget, event.key === "ArrowUp");
+          const next = adjacentLink(event.currentTarget, event.key === "ArrowUp");
           if (!next) return;
           event.preventDefault();
           next.focus({ preventScroll: true });
           next.scrollIntoView({ block: "nearest" });
         }}
       >
-        <div ref={content}>
-          {before}
+        <div ref={contentRef}>
+          {header}
           <div role="list" aria-label={label}>
-            {written.chunks.map((chunk, index) => (
+            {buffer.chunks.map((chunk, index) => (
               <LineChunk
                 key={chunk.id}
                 chunk={chunk}
-                frame={frame}
+                viewportRef={viewportRef}
                 highlight={highlight}
                 hrefOf={hrefOf}
-                hit={chunk.lines.some(({ id }) => id === hit) ? hit : undefined}
-                last={index >= written.chunks.length - 2}
+                targetId={chunk.lines.some(({ id }) => id === targetId) ? targetId : undefined}
+                isNewest={index >= buffer.chunks.length - 2}
               />
             ))}
           </div>
         </div>
       </div>
-      {written.unread > 0 && (
-        <button type="button" className="unread" onClick={toNewest}>
-          {words.unread(words.format.count(written.unread))}
+      {buffer.unreadCount > 0 && (
+        <button type="button" className="unread" onClick={jumpToNewest}>
+          {words.unread(words.format.count(buffer.unreadCount))}
         </button>
       )}
     </>
@@ -139,63 +139,63 @@ export function Lines({ written, label, highlight, hrefOf, hit, loadOlder, loadN
 
 interface LineChunkProps {
   chunk: Chunk;
-  frame: React.RefObject<HTMLElement | null>;
+  viewportRef: React.RefObject<HTMLElement | null>;
   highlight: string;
   hrefOf: (id: string) => string;
-  hit: string | undefined;
+  targetId: string | undefined;
   /** Whether this is one of the two newest chunks, which are rendered at once. */
-  last: boolean;
+  isNewest: boolean;
 }
 
 /** Estimated height of a line that has not been rendered yet. */
-const HEIGHT = 21;
+const LINE_HEIGHT_PX = 21;
 
 /** Renders a chunk of lines while it is near the viewport, and an empty placeholder of the same height otherwise. */
-const LineChunk = memo(function LineChunk({ chunk, frame, highlight, hrefOf, hit, last }: LineChunkProps) {
+const LineChunk = memo(function LineChunk({ chunk, viewportRef, highlight, hrefOf, targetId, isNewest }: LineChunkProps) {
   const words = useWords();
   // The placeholder's height, or null while the lines are rendered. Most chunks start as placeholders, because a burst of lines scrolls
   // past unseen.
-  const [height, setHeight] = useState(last || hit ? null : chunk.lines.length * HEIGHT);
-  const watch = useCallback(
+  const [height, setHeight] = useState(isNewest || targetId ? null : chunk.lines.length * LINE_HEIGHT_PX);
+  const observeVisibility = useCallback(
     (element: HTMLElement | null) => {
       if (!element) return;
       const observer = new IntersectionObserver(
         (entries) => {
-          const newest = entries.at(-1);
-          if (!newest) return;
+          const latestEntry = entries.at(-1);
+          if (!latestEntry) return;
           // Keep the focused chunk rendered, or keyboard navigation would lose its position.
-          const shows = newest.isIntersecting || element.contains(document.activeElement);
-          setHeight(shows ? null : newest.boundingClientRect.height);
+          const shouldRender = latestEntry.isIntersecting || element.contains(document.activeElement);
+          setHeight(shouldRender ? null : latestEntry.boundingClientRect.height);
         },
-        { root: frame.current, rootMargin: `${OVERSCAN_PX}px 0px` },
+        { root: viewportRef.current, rootMargin: `${OVERSCAN_PX}px 0px` },
       );
       observer.observe(element);
       return () => observer.disconnect();
     },
-    [frame],
+    [viewportRef],
   );
   return (
-    <div ref={watch} className="lump" style={height === null ? undefined : { height }}>
-      {height === null && chunk.leftOut > 0 && <p className="quiet left-out">{words.leftOut(words.format.count(chunk.leftOut))}</p>}
-      {height === null && chunk.lines.map((line) => <Line key={line.id} line={line} highlight={highlight} hrefOf={hrefOf} hit={line.id === hit} />)}
+    <div ref={observeVisibility} className="lump" style={height === null ? undefined : { height }}>
+      {height === null && chunk.skippedCount > 0 && <p className="quiet left-out">{words.skippedLines(words.format.count(chunk.skippedCount))}</p>}
+      {height === null && chunk.lines.map((line) => <Line key={line.id} line={line} highlight={highlight} hrefOf={hrefOf} isCurrent={line.id === targetId} />)}
     </div>
   );
 });
 
 /** Returns the first visible line and its vertical position. */
-function anchorIn(box: HTMLElement) {
-  const { top } = box.getBoundingClientRect();
-  const below = (element: Element) => element.getBoundingClientRect().bottom > top;
-  const chunk = [...box.querySelectorAll(".lump")].find(below);
-  const element = chunk && ([...chunk.children].find(below) ?? chunk);
+function firstVisibleLine(viewport: HTMLElement) {
+  const { top } = viewport.getBoundingClientRect();
+  const endsBelowTop = (element: Element) => element.getBoundingClientRect().bottom > top;
+  const chunk = [...viewport.querySelectorAll(".lump")].find(endsBelowTop);
+  const element = chunk && ([...chunk.children].find(endsBelowTop) ?? chunk);
   return element && { element, top: element.getBoundingClientRect().top };
 }
 
 /** Returns the link of the line above or below the focused one. If no line has focus, returns the link of the last visible line. */
-function nextLink(box: HTMLElement, up: boolean): HTMLElement | undefined {
-  const links = [...box.querySelectorAll<HTMLElement>("[role=listitem] > a")];
-  const at = links.findIndex((link) => link === document.activeElement);
-  if (at >= 0) return links[at + (up ? -1 : 1)];
-  const { bottom } = box.getBoundingClientRect();
+function adjacentLink(viewport: HTMLElement, isUpward: boolean): HTMLElement | undefined {
+  const links = [...viewport.querySelectorAll<HTMLElement>("[role=listitem] > a")];
+  const focusedIndex = links.findIndex((link) => link === document.activeElement);
+  if (focusedIndex >= 0) return links[focusedIndex + (isUpward ? -1 : 1)];
+  const { bottom } = viewport.getBoundingClientRect();
   return links.findLast((link) => link.getBoundingClientRect().bottom <= bottom);
 }

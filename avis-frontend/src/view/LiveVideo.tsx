@@ -1,56 +1,56 @@
 import { useLayoutEffect, useRef, useState } from "react";
-import { call } from "../api/calls";
+import { sendRequest } from "../api/calls";
 import type { Service } from "../api/records";
-import { visible } from "../model/readable";
-import { videoFrameOf, type FoundBox } from "../model/videoFrame";
+import { escapeHidden } from "../model/safeText";
+import { videoFrameOf, type BoundingBox } from "../model/videoFrame";
 import { useWords } from "../words";
-import { Part } from "./Panel";
+import { PanelSection } from "./Panel";
 import { usePolled } from "./usePolled";
 
 /** The video is marked as stale after this time without a frame. */
-const STALE_MS = 5_000;
-const RETRY = 2_000;
+const STALE_AFTER_MS = 5_000;
+const RETRY_DELAY_MS = 2_000;
 
 interface VideoState {
   id: string;
-  boxes: FoundBox[];
+  boxes: BoundingBox[];
   /** The latest frame, or null until one has been decoded. */
   picture: ImageBitmap | null;
   /** When the latest frame arrived or, before the first frame, when polling started. */
   at: number;
-  /** Whether no frame has arrived for `STALE_MS`. */
-  silent: boolean;
+  /** Whether no frame has arrived for `STALE_AFTER_MS`. */
+  isStale: boolean;
 }
 
 /** Shows the frames that a built-in `browser` connector receives, with their bounding boxes. */
 export function LiveVideo({ service }: { service: Service }) {
   const words = useWords();
-  const numbers = [...new Set(service.instances.map(({ number }) => number))];
-  const [chosen, choose] = useState(1);
-  const number = numbers.includes(chosen) ? chosen : 1;
+  const instanceNumbers = [...new Set(service.instances.map(({ number }) => number))];
+  const [selectedNumber, setSelectedNumber] = useState(1);
+  const instanceNumber = instanceNumbers.includes(selectedNumber) ? selectedNumber : 1;
   // Long polling: AION holds each request until there is a new frame, so the polling interval is only 1 ms.
-  const { value, failure } = usePolled<VideoState>(`video ${service.name} ${number}`, (before) => fetchFrame(service.name, number, before), 1);
-  const problem = failure ?? (value?.silent ? words.noFrames : undefined);
-  const choice = numbers.length > 1 && (
-    <select aria-label={words.liveVideo} value={number} onChange={({ target }) => choose(Number(target.value))}>
-      {numbers.map((one) => (
-        <option key={one} value={one}>
-          {words.instance(one)}
+  const { value, failure } = usePolled<VideoState>(`video ${service.name} ${instanceNumber}`, (previous) => fetchFrame(service.name, instanceNumber, previous), 1);
+  const problem = failure ?? (value?.isStale ? words.noFrames : undefined);
+  const instanceSelect = instanceNumbers.length > 1 && (
+    <select aria-label={words.liveVideo} value={instanceNumber} onChange={({ target }) => setSelectedNumber(Number(target.value))}>
+      {instanceNumbers.map((option) => (
+        <option key={option} value={option}>
+          {words.instance(option)}
         </option>
       ))}
     </select>
   );
   return (
-    <Part title={words.liveVideo} beside={choice}>
-      {value?.picture && <Picture picture={value.picture} boxes={value.boxes} old={problem !== undefined} />}
+    <PanelSection title={words.liveVideo} aside={instanceSelect}>
+      {value?.picture && <FrameCanvas picture={value.picture} boxes={value.boxes} isStale={problem !== undefined} />}
       <p className="quiet" role="status">
         {problem ?? (!value?.picture && words.loading)}
       </p>
-    </Part>
+    </PanelSection>
   );
 }
 
-function Picture({ picture, boxes, old }: { picture: ImageBitmap; boxes: readonly FoundBox[]; old: boolean }) {
+function FrameCanvas({ picture, boxes, isStale }: { picture: ImageBitmap; boxes: readonly BoundingBox[]; isStale: boolean }) {
   const words = useWords();
   const canvas = useRef<HTMLCanvasElement>(null);
   useLayoutEffect(() => {
@@ -60,33 +60,33 @@ function Picture({ picture, boxes, old }: { picture: ImageBitmap; boxes: readonl
     // The transfer frees the previous bitmap without waiting for the garbage collector.
     canvas.current.getContext("bitmaprenderer")?.transferFromImageBitmap(picture);
   }, [picture]);
-  const percent = (share: number) => `${share * 100}%`;
+  const toPercent = (fraction: number) => `${fraction * 100}%`;
   return (
-    <div className={old ? "video old" : "video"} role="img" aria-label={words.liveVideo}>
+    <div className={isStale ? "video old" : "video"} role="img" aria-label={words.liveVideo}>
       <canvas ref={canvas} />
-      {!old &&
-        boxes.map(({ text, left, top, right, bottom }, place) => (
-          <div key={place} style={{ inset: [top, 1 - right, 1 - bottom, left].map(percent).join(" ") }}>
-            {text && <span>{visible(text)}</span>}
+      {!isStale &&
+        boxes.map(({ text, left, top, right, bottom }, index) => (
+          <div key={index} style={{ inset: [top, 1 - right, 1 - bottom, left].map(toPercent).join(" ") }}>
+            {text && <span>{escapeHidden(text)}</span>}
           </div>
         ))}
     </div>
   );
 }
 
-/** Waits for the frame after `before`. Keeps the previous picture if none arrives (status 204) or it can't be decoded. */
-async function fetchFrame(service: string, number: number, before: VideoState | undefined): Promise<VideoState> {
-  let shown = before ?? { id: "", boxes: [], picture: null, at: performance.now(), silent: false };
+/** Waits for the frame after `previous`. Keeps the previous picture if none arrives (status 204) or it can't be decoded. */
+async function fetchFrame(service: string, instanceNumber: number, previous: VideoState | undefined): Promise<VideoState> {
+  let state = previous ?? { id: "", boxes: [], picture: null, at: performance.now(), isStale: false };
   try {
-    const response = await call(`api/board/frame?${new URLSearchParams({ service, number: String(number), seen: shown.id })}`);
+    const response = await sendRequest(`api/board/frame?${new URLSearchParams({ service, number: String(instanceNumber), seen: state.id })}`);
     if (response.status !== 204) {
       const { id, boxes, picture: bytes } = videoFrameOf(new Uint8Array(await response.arrayBuffer()));
       const picture = await createImageBitmap(new Blob([bytes])).catch(() => null);
-      shown = picture ? { id, boxes, picture, at: performance.now(), silent: false } : { ...shown, id };
+      state = picture ? { id, boxes, picture, at: performance.now(), isStale: false } : { ...state, id };
     }
-  } catch (failure) {
-    await new Promise((resolve) => window.setTimeout(resolve, RETRY));
-    throw failure;
+  } catch (error) {
+    await new Promise((resolve) => window.setTimeout(resolve, RETRY_DELAY_MS));
+    throw error;
   }
-  return { ...shown, silent: performance.now() - shown.at > STALE_MS };
+  return { ...state, isStale: performance.now() - state.at > STALE_AFTER_MS };
 }

@@ -1,18 +1,18 @@
-import * as calls from "../api/picks";
+import * as api from "../api/picks";
 import type { LogPick } from "../api/records";
-import { wordsIn } from "../model/picks";
-import { visible } from "../model/readable";
+import { splitPattern } from "../model/picks";
+import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { CallButton } from "./CallButton";
 
 interface ManualGroupingProps {
   pick: LogPick;
   /** Called after the groups have changed. Null for a read-only user. */
-  regrouped: (() => void) | null;
+  onRegrouped: (() => void) | null;
 }
 
 /** Shows how a user has merged or split a pick (a group of important log lines), with buttons to undo that. */
-export function ManualGrouping({ pick: { group, merged, split }, regrouped }: ManualGroupingProps) {
+export function ManualGrouping({ pick: { group, merged, split }, onRegrouped }: ManualGroupingProps) {
   const words = useWords();
   return (
     <>
@@ -22,12 +22,12 @@ export function ManualGrouping({ pick: { group, merged, split }, regrouped }: Ma
           <ul>
             {merged.map((pattern, index) => (
               <li key={index}>
-                <code>{visible(pattern)}</code>
+                <code>{escapeHidden(pattern)}</code>
               </li>
             ))}
           </ul>
-          {regrouped && (
-            <CallButton call={() => calls.undoMerge(group)} done={regrouped}>
+          {onRegrouped && (
+            <CallButton call={() => api.undoMerge(group)} onDone={onRegrouped}>
               {words.picks.undoMerge}
             </CallButton>
           )}
@@ -38,11 +38,11 @@ export function ManualGrouping({ pick: { group, merged, split }, regrouped }: Ma
           <p>
             {words.picks.wasSplit}{" "}
             <code>
-              {wordsIn(visible(split.pattern)).map(({ text, position }) => [position > 0 && " ", position === split.position ? <mark key={position}>{text}</mark> : text])}
+              {splitPattern(escapeHidden(split.pattern)).map(({ text, position }) => [position > 0 && " ", position === split.position ? <mark key={position}>{text}</mark> : text])}
             </code>
           </p>
-          {regrouped && (
-            <CallButton call={() => calls.undoSplit(split.group)} done={regrouped}>
+          {onRegrouped && (
+            <CallButton call={() => api.undoSplit(split.group)} onDone={onRegrouped}>
               {words.picks.undoSplit}
             </CallButton>
           )}

@@ -1,16 +1,16 @@
 import { useState } from "react";
 import { nullIfNotFound } from "../api/calls";
-import { curve, trendCalls } from "../api/pages";
-import { HOUR } from "../model/curve";
-import { visible } from "../model/readable";
-import { rangeAround, machineOf, toTrend } from "../model/trend";
+import { fetchCurve, trendCalls } from "../api/pages";
+import { HOUR_MS } from "../model/curve";
+import { escapeHidden } from "../model/safeText";
+import { rangeAround, machineOf, trendUrl } from "../model/trend";
 import { useWords } from "../words";
 import CurveChart from "./CurveChart";
 import { StaleDataNotice } from "./StaleDataNotice";
-import { Spans } from "./Spans";
+import { SpanPicker } from "./SpanPicker";
 import { usePolled } from "./usePolled";
 
-const POLL_MS = 15_000;
+const POLL_INTERVAL_MS = 15_000;
 
 interface NumberCurveProps {
   service: string;
@@ -27,26 +27,26 @@ interface NumberCurveProps {
  */
 export default function NumberCurve({ service, keys, metadata, at }: NumberCurveProps) {
   const words = useWords();
-  const [span, setSpan] = useState(HOUR);
+  const [span, setSpan] = useState(HOUR_MS);
   const [hasSeries, setHasSeries] = useState(false);
   const field = keys.join(".");
   // Fix the query on mount. While the chart is open, the latest kanban changes, and may then belong to a different machine.
-  const [tag] = useState({ ...machineOf(service, metadata), field, ...(at && rangeAround(Date.parse(at))) });
+  const [trendQuery] = useState({ ...machineOf(service, metadata), field, ...(at && rangeAround(Date.parse(at))) });
   const load = async () => {
     // `fetchCurve` can't select a machine, so use it only if the kanban names none. In that case, `thing` is the service's name.
-    const found = tag.thing === service ? await curve(service, field, span).catch(nullIfNotFound) : null;
-    setHasSeries(found !== null);
-    return found ?? trendCalls.trend(tag);
+    const storedCurve = trendQuery.thing === service ? await fetchCurve(service, field, span).catch(nullIfNotFound) : null;
+    setHasSeries(storedCurve !== null);
+    return storedCurve ?? trendCalls.trend(trendQuery);
   };
-  const { value, failure, heard } = usePolled(`curve ${service} ${field} ${span}`, load, POLL_MS);
+  const { value, failure, receivedAt } = usePolled(`curve ${service} ${field} ${span}`, load, POLL_INTERVAL_MS);
   return (
     <>
-      {hasSeries && <Spans span={span} choose={setSpan} />}
-      <CurveChart curve={value} label={visible(field)} withTimes />
-      <a className="link" href={toTrend(tag)}>
-        {words.trend.open} ({visible(tag.thing)})
+      {hasSeries && <SpanPicker span={span} onSelect={setSpan} />}
+      <CurveChart curve={value} label={escapeHidden(field)} showsTimeAxis />
+      <a className="link" href={trendUrl(trendQuery)}>
+        {words.trend.open} ({escapeHidden(trendQuery.thing)})
       </a>
-      <StaleDataNotice failure={failure} heard={heard} />
+      <StaleDataNotice failure={failure} receivedAt={receivedAt} />
     </>
   );
 }

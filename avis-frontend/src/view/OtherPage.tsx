@@ -1,8 +1,8 @@
 import { Suspense } from "react";
 import { shownWorker } from "../api/address";
 import { trendCalls } from "../api/pages";
-import type { Pulse } from "../api/pulse";
-import { visible } from "../model/readable";
+import type { DeviceSnapshot } from "../api/snapshot";
+import { escapeHidden } from "../model/safeText";
 import { Tags } from "../screen/Tags";
 import { useWords } from "../words";
 import { AlarmHistory } from "./AlarmHistory";
@@ -22,7 +22,7 @@ import { ParkedPage } from "./ParkedPage";
 import { PicksPage } from "./PicksPage";
 import { QueuePage } from "./QueuePage";
 import { RolloutPage } from "./RolloutPage";
-import { toAlarmHistory, toMachine, type Route } from "./route";
+import { alarmHistoryUrl, machineUrl, type Route } from "./route";
 import { RulesPage } from "./RulesPage";
 import { SendPage } from "./SendPage";
 
@@ -33,11 +33,11 @@ const TrendView = lazyComponent(() => import("./TrendView"));
 interface OtherPageProps {
   route: Exclude<Route, { page: "pipeline" }>;
   /** The device's live status. */
-  pulse: Pulse;
+  snapshot: DeviceSnapshot;
   /** The URL of the most recent kanban search. */
-  searched: string;
+  lastSearchUrl: string;
   /** The names that match the current search. */
-  hits: ReadonlySet<string>;
+  matches: ReadonlySet<string>;
   canEdit: boolean;
 }
 
@@ -45,8 +45,8 @@ interface OtherPageProps {
  * Renders every page except the pipeline. These pages are bundled separately so that the pipeline, the start page, loads faster. `canEdit`
  * is whether the user may make changes.
  */
-export default function OtherPage({ route, pulse, searched, hits, canEdit }: OtherPageProps) {
-  const { services, live } = pulse;
+export default function OtherPage({ route, snapshot, lastSearchUrl, matches, canEdit }: OtherPageProps) {
+  const { services, live } = snapshot;
   const words = useWords();
   switch (route.page) {
     case "parked":
@@ -56,14 +56,14 @@ export default function OtherPage({ route, pulse, searched, hits, canEdit }: Oth
         </main>
       );
     case "alarms":
-      return <AlarmsPage workers={pulse.workers.map(({ name }) => name)} canEdit={canEdit} now={live?.at ?? 0} />;
+      return <AlarmsPage workers={snapshot.workers.map(({ name }) => name)} canEdit={canEdit} now={live?.at ?? 0} />;
     case "trend":
       return (
         <main className="of-trend">
           <Suspense>
             {live && (
-              <TrendView key={`${route.address.service} ${route.address.thing}`} address={route.address} calls={trendCalls} now={live.at}>
-                <a href={toMachine(route.address)}>← {visible(route.address.thing || route.address.service)}</a>
+              <TrendView key={`${route.params.service} ${route.params.thing}`} params={route.params} calls={trendCalls} now={live.at}>
+                <a href={machineUrl(route.params)}>← {escapeHidden(route.params.thing || route.params.service)}</a>
               </TrendView>
             )}
           </Suspense>
@@ -74,18 +74,18 @@ export default function OtherPage({ route, pulse, searched, hits, canEdit }: Oth
     case "machine":
       return (
         <main className="of-trend">
-          <a className="link" href={toAlarmHistory(route.machine.thing)}>{words.trend.history}</a>
-          {live && <Tags calls={trendCalls} machine={route.machine} silent={pulse.phase !== "live"} now={live.at} />}
+          <a className="link" href={alarmHistoryUrl(route.machine.thing)}>{words.trend.history}</a>
+          {live && <Tags calls={trendCalls} machine={route.machine} isSilent={snapshot.phase !== "live"} now={live.at} />}
         </main>
       );
     case "queue":
-      return <QueuePage key={route.service} name={route.service} pulse={pulse} canEdit={canEdit} />;
+      return <QueuePage key={route.service} name={route.service} snapshot={snapshot} canEdit={canEdit} />;
     case "cycle":
-      return <CyclePage key={route.service} name={route.service} pulse={pulse} />;
+      return <CyclePage key={route.service} name={route.service} snapshot={snapshot} />;
     case "history":
       return <HistoryPage services={services} />;
     case "fleet":
-      return <FleetPage pulse={pulse} hits={hits} />;
+      return <FleetPage snapshot={snapshot} matches={matches} />;
     case "rollout":
       return <RolloutPage canEdit={canEdit} />;
     case "kanban":
@@ -94,20 +94,20 @@ export default function OtherPage({ route, pulse, searched, hits, canEdit }: Oth
       return (
         <FlowPage
           flow={route.flow}
-          chosen={route.kanban}
+          selectedId={route.kanban}
           services={services}
-          acrossDevices={pulse.workers.length > 0 || shownWorker() !== null}
+          acrossDevices={snapshot.workers.length > 0 || shownWorker() !== null}
           now={live?.at ?? null}
-          logLag={live?.facts.logLag ?? 0}
-          back={searched}
+          logLagMs={live?.facts.logLagMs ?? 0}
+          backUrl={lastSearchUrl}
         />
       );
     case "send":
-      return <SendPage services={live && services} chosen={route.service} canEdit={canEdit} />;
+      return <SendPage services={live && services} requestedService={route.service} canEdit={canEdit} />;
     case "logs":
-      return route.line ? <LinePage id={route.line} search={route.search} pick={route.pick} /> : <LogsPage search={route.search} services={services} />;
+      return route.line ? <LinePage id={route.line} search={route.search} pickId={route.pick} /> : <LogsPage search={route.search} services={services} />;
     case "picks":
-      return <PicksPage key={`${route.muted}`} muted={route.muted} chosen={route.pick} services={services} canEdit={canEdit} />;
+      return <PicksPage key={`${route.muted}`} showsMuted={route.muted} expandedId={route.pick} services={services} canEdit={canEdit} />;
     case "rules":
       return <RulesPage services={services} canEdit={canEdit} />;
     case "devices":
@@ -120,7 +120,7 @@ export default function OtherPage({ route, pulse, searched, hits, canEdit }: Oth
       return (
         <Suspense fallback={<main />}>
           {/* A worker's file is read-only, because the master would overwrite any change. */}
-          <FilePage part={route.part} revision={route.revision} canEdit={canEdit && !shownWorker()} />
+          <FilePage serviceName={route.serviceName} revision={route.revision} canEdit={canEdit && !shownWorker()} />
         </Suspense>
       );
   }

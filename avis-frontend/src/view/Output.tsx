@@ -1,53 +1,53 @@
 import { useLayoutEffect, useRef, useState } from "react";
-import * as calls from "../api/calls";
-import { withoutJson } from "../model/printed";
-import { readable } from "../model/readable";
+import * as api from "../api/calls";
+import { reformatJsonLines } from "../model/jsonLog";
+import { toPlainText } from "../model/safeText";
 import { useWords } from "../words";
 import { StaleDataNotice } from "./StaleDataNotice";
-import { Part } from "./Panel";
-import { toLogs } from "./route";
+import { PanelSection } from "./Panel";
+import { logsUrl } from "./route";
 import { usePolled } from "./usePolled";
 
-const POLL_MS = 2_000;
-const LINES = 100;
+const POLL_INTERVAL_MS = 2_000;
+const SHOWN_LINES = 100;
 /** Maximum number of lines that AION returns in one response. */
 const MAX_LINES = 10_000;
 /** Distance from the bottom, in pixels, beyond which the view stops following new lines. */
 const FOLLOW_PX = 24;
 
 /** Shows the last lines of an instance's output. */
-export function Output({ service, numbers }: { service: string; numbers: readonly number[] }) {
+export function Output({ service, instanceNumbers }: { service: string; instanceNumbers: readonly number[] }) {
   const words = useWords();
-  const [chosen, choose] = useState(numbers[0] ?? 1);
-  const { value, failure, heard } = usePolled(`output ${service} ${chosen}`, () => loadOutput(service, chosen, words.format.when), POLL_MS);
-  const text = useRef<HTMLPreElement>(null);
+  const [selectedNumber, setSelectedNumber] = useState(instanceNumbers[0] ?? 1);
+  const { value, failure, receivedAt } = usePolled(`output ${service} ${selectedNumber}`, () => loadOutput(service, selectedNumber, words.format.eventTime), POLL_INTERVAL_MS);
+  const outputRef = useRef<HTMLPreElement>(null);
   /** The text frozen while the user is scrolled up, so that new lines don't move it. Null while following. */
-  const [frozen, setFrozen] = useState<string | null>(null);
+  const [frozenText, setFrozenText] = useState<string | null>(null);
   useLayoutEffect(() => {
-    if (text.current && frozen === null) text.current.scrollTop = text.current.scrollHeight;
-  }, [value, frozen]);
+    if (outputRef.current && frozenText === null) outputRef.current.scrollTop = outputRef.current.scrollHeight;
+  }, [value, frozenText]);
   return (
-    <Part
+    <PanelSection
       title={words.output}
-      beside={
+      aside={
         <>
-          {numbers.length > 1 && (
-            <select aria-label={words.output} value={chosen} onChange={({ target }) => {
-                setFrozen(null);
-                choose(Number(target.value));
+          {instanceNumbers.length > 1 && (
+            <select aria-label={words.output} value={selectedNumber} onChange={({ target }) => {
+                setFrozenText(null);
+                setSelectedNumber(Number(target.value));
               }}>
-              {numbers.map((number) => (
+              {instanceNumbers.map((number) => (
                 <option key={number} value={number}>
                   {words.instance(number)}
                 </option>
               ))}
             </select>
           )}
-          <a className="link" href={toLogs({ service, number: numbers.length > 1 ? `${chosen}` : "" })}>
+          <a className="link" href={logsUrl({ service, number: instanceNumbers.length > 1 ? `${selectedNumber}` : "" })}>
             {words.searchOutput}
           </a>
           {value && (
-            <a className="link" href={calls.outputAddress(service, chosen, MAX_LINES)} target="_blank" rel="noreferrer">
+            <a className="link" href={api.outputUrl(service, selectedNumber, MAX_LINES)} target="_blank" rel="noreferrer">
               {words.wholeOutput}
             </a>
           )}
@@ -56,40 +56,40 @@ export function Output({ service, numbers }: { service: string; numbers: readonl
     >
       {value ? (
         <pre
-          ref={text}
+          ref={outputRef}
           className="text output"
           tabIndex={0}
           role="region"
           aria-label={words.output}
-          onScroll={({ currentTarget: at }) => {
-            const scrolledUp = at.scrollHeight - at.scrollTop - at.clientHeight > FOLLOW_PX;
-            setFrozen((before) => (scrolledUp ? (before ?? value) : null));
+          onScroll={({ currentTarget: element }) => {
+            const scrolledUp = element.scrollHeight - element.scrollTop - element.clientHeight > FOLLOW_PX;
+            setFrozenText((previous) => (scrolledUp ? (previous ?? value) : null));
           }}
         >
-          {frozen ?? value}
+          {frozenText ?? value}
         </pre>
       ) : (
         <p className="quiet">{value === "" ? words.noOutput : (failure ?? words.loading)}</p>
       )}
-      {frozen !== null && frozen !== value && (
+      {frozenText !== null && frozenText !== value && (
         <button
           type="button"
           className="link"
           onClick={() => {
-            setFrozen(null);
-            text.current?.focus();
+            setFrozenText(null);
+            outputRef.current?.focus();
           }}
         >
-          {words.newestOf(service)}
+          {words.newestLinesOf(service)}
         </button>
       )}
-      {value && <StaleDataNotice failure={failure} heard={heard} />}
-    </Part>
+      {value && <StaleDataNotice failure={failure} receivedAt={receivedAt} />}
+    </PanelSection>
   );
 }
 
 /** Loads an instance's recent output as readable text. Returns an empty string if the instance has not run yet. */
-async function loadOutput(service: string, number: number, when: (at: number) => string): Promise<string> {
-  const output = await calls.output(service, number, LINES).catch(calls.nullIfNotFound);
-  return readable(withoutJson(output ?? "", when)).trimEnd();
+async function loadOutput(service: string, instanceNumber: number, formatTime: (at: number) => string): Promise<string> {
+  const output = await api.fetchOutput(service, instanceNumber, SHOWN_LINES).catch(api.nullIfNotFound);
+  return toPlainText(reformatJsonLines(output ?? "", formatTime)).trimEnd();
 }

@@ -1,6 +1,6 @@
 import { useId } from "react";
 import type { ReasonGroup } from "../model/parked";
-import { readable } from "../model/readable";
+import { toPlainText } from "../model/safeText";
 import { useWords } from "../words";
 
 /** Maximum number of groups to show. */
@@ -10,26 +10,26 @@ const MAX_LENGTH = 200;
 interface ParkedReasonsProps {
   groups: readonly ReasonGroup[];
   /** The key of the selected group, or an empty string for all groups. */
-  chosen: string;
-  choose: (key: string) => void;
+  selectedKey: string;
+  onSelect: (key: string) => void;
   disabled: boolean;
 }
 
 /** Shows the number of dead letters for each reason. Selecting a reason filters the list and limits the bulk actions to it. */
-export function ParkedReasons({ groups, chosen, choose, disabled }: ParkedReasonsProps) {
+export function ParkedReasons({ groups, selectedKey, onSelect, disabled }: ParkedReasonsProps) {
   const words = useWords();
   const name = useId();
-  const all = { key: "", owner: "", reason: words.queue.anyReason, count: groups.reduce((sum, { count }) => sum + count, 0) };
-  const shown = groups.filter(({ key }, index) => index < MAX_GROUPS || key === chosen);
+  const allReasons = { key: "", owner: "", reason: words.queue.anyReason, count: groups.reduce((sum, { count }) => sum + count, 0) };
+  const shownGroups = groups.filter(({ key }, index) => index < MAX_GROUPS || key === selectedKey);
   return (
     <fieldset className="by-reason" disabled={disabled}>
       <legend>{words.queue.byReason}</legend>
-      {[all, ...shown].map(({ key, owner, reason, count }) => (
+      {[allReasons, ...shownGroups].map(({ key, owner, reason, count }) => (
         <label key={key}>
-          <input type="radio" name={name} checked={key === chosen} onChange={() => choose(key)} />
+          <input type="radio" name={name} checked={key === selectedKey} onChange={() => onSelect(key)} />
           <b>{words.format.count(count)}</b>
-          <span lang={key ? "en" : undefined}>{readable(reason.length > MAX_LENGTH ? `${reason.slice(0, MAX_LENGTH)} …` : reason)}</span>
-          <span className="quiet">{readable(owner)}</span>
+          <span lang={key ? "en" : undefined}>{toPlainText(reason.length > MAX_LENGTH ? `${reason.slice(0, MAX_LENGTH)} …` : reason)}</span>
+          <span className="quiet">{toPlainText(owner)}</span>
         </label>
       ))}
     </fieldset>

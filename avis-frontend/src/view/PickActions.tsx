@@ -1,37 +1,37 @@
 import { useState } from "react";
 import { errorMessage } from "../api/calls";
-import * as calls from "../api/picks";
+import * as api from "../api/picks";
 import type { LogPick } from "../api/records";
 import { useWords } from "../words";
-import { Failure } from "./Failure";
-import { PickGroup } from "./PickGroup";
+import { ErrorMessage } from "./ErrorMessage";
+import { RegroupForms } from "./RegroupForms";
 
 const MUTE_DURATIONS = ["1h", "1d", "ever"] as const;
 
 interface PickActionsProps {
   pick: LogPick;
   /** The picks that this one can be merged with. */
-  others: readonly LogPick[];
+  mergeCandidates: readonly LogPick[];
   /** Called after the pick was acknowledged or muted, with a status message and a function that undoes the action. */
   onDismissed: (notice: string, undo: () => Promise<unknown>) => void;
   /** Called after groups were merged or split. */
-  regrouped: () => void;
+  onRegrouped: () => void;
 }
 
 /** Lets a signed-in operator acknowledge, mute or regroup a pick (a group of important log lines). */
-export function PickActions({ pick, others, onDismissed, regrouped }: PickActionsProps) {
+export function PickActions({ pick, mergeCandidates, onDismissed, onRegrouped }: PickActionsProps) {
   const words = useWords();
   const { id, service } = pick;
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState("");
-  const act = async (call: () => Promise<unknown>, done: () => void) => {
+  const runAction = async (call: () => Promise<unknown>, onDone: () => void) => {
     setBusy(true);
     setFailure("");
     try {
       await call();
-      done();
-    } catch (reason) {
-      setFailure(errorMessage(reason));
+      onDone();
+    } catch (error) {
+      setFailure(errorMessage(error));
     }
     setBusy(false);
   };
@@ -41,32 +41,32 @@ export function PickActions({ pick, others, onDismissed, regrouped }: PickAction
         <button
           type="button"
           disabled={busy}
-          onClick={() => void act(() => calls.acknowledge(id), () => onDismissed(words.picks.isRead(service), () => calls.unacknowledge(id)))}
+          onClick={() => void runAction(() => api.acknowledge(id), () => onDismissed(words.picks.readNotice(service), () => api.unacknowledge(id)))}
         >
-          {words.picks.read}
+          {words.picks.markAsRead}
         </button>
         <span role="group" aria-label={words.picks.mute}>
           <span>{words.picks.mute}</span>
-          {MUTE_DURATIONS.map((time) => (
+          {MUTE_DURATIONS.map((duration) => (
             <button
-              key={time}
+              key={duration}
               type="button"
               className="plain"
               disabled={busy}
               onClick={() =>
-                void act(
-                  () => calls.mute(id, time === "ever" ? "" : time),
-                  () => onDismissed(words.picks.isMuted(service, words.picks.muteFor[time]), () => calls.unmute(id)),
+                void runAction(
+                  () => api.mute(id, duration === "ever" ? "" : duration),
+                  () => onDismissed(words.picks.mutedNotice(service, words.picks.muteFor[duration]), () => api.unmute(id)),
                 )
               }
             >
-              {words.picks.muteFor[time]}
+              {words.picks.muteFor[duration]}
             </button>
           ))}
         </span>
       </div>
-      <Failure text={failure} />
-      {pick.pattern && <PickGroup pick={pick} others={others} busy={busy} regroup={(call) => void act(call, regrouped)} />}
+      <ErrorMessage text={failure} />
+      {pick.pattern && <RegroupForms pick={pick} mergeCandidates={mergeCandidates} busy={busy} regroup={(call) => void runAction(call, onRegrouped)} />}
     </>
   );
 }

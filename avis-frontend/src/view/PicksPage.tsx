@@ -1,23 +1,23 @@
 import { useState } from "react";
-import * as calls from "../api/picks";
+import * as api from "../api/picks";
 import type { LogPick, Picks, Service } from "../api/records";
-import { picksHeadline, rowsOf, type DismissedPick } from "../model/picks";
+import { picksHeadline, pickRowsOf, type DismissedPick } from "../model/picks";
 import { useWords } from "../words";
 import { ManualGrouping } from "./ManualGrouping";
 import { CallButton } from "./CallButton";
-import { Failure } from "./Failure";
+import { ErrorMessage } from "./ErrorMessage";
 import { PickActions } from "./PickActions";
 import { PickDetail } from "./PickDetail";
 import { PickHead } from "./PickHead";
 import { PickRow, hasSeveralInstances } from "./PickRow";
-import { navigate, toLogs, toMuted, toPick, toPicks, toRules } from "./route";
+import { navigate, logsUrl, MUTED_PICKS_URL, pickUrl, PICKS_URL, RULES_URL } from "./route";
 import { useHeadline } from "./useHeadline";
 import { usePicks } from "./usePicks";
 
 interface PicksPageProps {
-  muted: boolean;
+  showsMuted: boolean;
   /** The id of the expanded pick. */
-  chosen: string | null;
+  expandedId: string | null;
   services: readonly Service[];
   canEdit: boolean;
 }
@@ -26,48 +26,48 @@ interface PicksPageProps {
  * Lists the picks (groups of notable log lines) with their reasons. If `showsMuted` is set, lists the muted picks instead. `canEdit` is
  * whether the user may make changes.
  */
-export function PicksPage({ muted, chosen, services, canEdit }: PicksPageProps) {
+export function PicksPage({ showsMuted, expandedId, services, canEdit }: PicksPageProps) {
   const words = useWords();
-  const { value, heard, failure, again } = usePicks(muted);
-  const lost = value ? words.noNews(words.format.when(heard)) : words.noLogs;
-  const headline = value ? picksHeadline(value, muted, words) : { tone: "rest" as const, strong: words.searching, quiet: "", about: null };
-  useHeadline(failure ? { tone: "stale", strong: lost, quiet: words.tryingAgain, about: null } : headline);
+  const { value, receivedAt, failure, reload } = usePicks(showsMuted);
+  const failureTitle = value ? words.noUpdatesSince(words.format.eventTime(receivedAt)) : words.noLogs;
+  const headline = value ? picksHeadline(value, showsMuted, words) : { tone: "rest" as const, title: words.searching, detail: "", link: null };
+  useHeadline(failure ? { tone: "stale", title: failureTitle, detail: words.tryingAgain, link: null } : headline);
   return (
     <main className={["picks", failure && "stale", !value?.picks.length && "none"].filter(Boolean).join(" ")}>
       {value ? (
-        <Rows found={value} muted={muted} chosen={chosen} services={services} canEdit={canEdit} reload={again} />
+        <PickList page={value} showsMuted={showsMuted} expandedId={expandedId} services={services} canEdit={canEdit} reload={reload} />
       ) : (
-        <Failure text={failure} />
+        <ErrorMessage text={failure} />
       )}
-      {(value ?? failure) && <FooterLinks found={value} muted={muted} />}
+      {(value ?? failure) && <FooterLinks page={value} showsMuted={showsMuted} />}
     </main>
   );
 }
 
-function Rows({ found, muted, chosen, services, canEdit, reload }: PicksPageProps & { found: Picks; reload: () => void }) {
+function PickList({ page, showsMuted, expandedId, services, canEdit, reload }: PicksPageProps & { page: Picks; reload: () => void }) {
   const words = useWords();
   // The picks just acknowledged, muted or unmuted. Each leaves a row with a status message in its place.
   const [dismissed, setDismissed] = useState<readonly DismissedPick[]>([]);
-  const rows = rowsOf(found.picks, dismissed);
-  const list = muted ? toMuted : toPicks;
+  const rows = pickRowsOf(page.picks, dismissed);
+  const listUrl = showsMuted ? MUTED_PICKS_URL : PICKS_URL;
   // Returns the same service's other groups that have a text pattern.
-  const others = (pick: LogPick) => found.picks.filter(({ service, group, pattern }) => service === pick.service && group !== pick.group && pattern);
-  const without = (id: string) => (before: readonly DismissedPick[]) => before.filter(({ pick }) => pick.id !== id);
+  const mergeCandidatesOf = (pick: LogPick) => page.picks.filter(({ service, group, pattern }) => service === pick.service && group !== pick.group && pattern);
+  const without = (id: string) => (previous: readonly DismissedPick[]) => previous.filter(({ pick }) => pick.id !== id);
   const dismiss = (pick: LogPick, notice: string, undo: DismissedPick["undo"]) => {
-    const place = rows.findIndex((row) => row.pick.id === pick.id);
-    setDismissed((before) => [...without(pick.id)(before), { pick, place, said: notice, undo }]);
-    navigate(list);
+    const index = rows.findIndex((row) => row.pick.id === pick.id);
+    setDismissed((previous) => [...without(pick.id)(previous), { pick, index, notice, undo }]);
+    navigate(listUrl);
     reload();
   };
-  const regrouped = () => {
-    navigate(list);
+  const onRegrouped = () => {
+    navigate(listUrl);
     reload();
   };
-  const mutedFor = (pick: LogPick) => (
+  const muteStatus = (pick: LogPick) => (
     <p className="act">
-      <span>{pick.mutedUntil ? words.picks.mutedUntil(words.format.moment(Date.parse(pick.mutedUntil))) : words.picks.mutedForEver}</span>
+      <span>{pick.mutedUntil ? words.picks.mutedUntil(words.format.dateTime(Date.parse(pick.mutedUntil))) : words.picks.mutedForEver}</span>
       {canEdit && (
-        <CallButton call={() => calls.unmute(pick.id)} done={() => dismiss(pick, words.picks.isUnmuted(pick.service), null)}>
+        <CallButton call={() => api.unmute(pick.id)} onDone={() => dismiss(pick, words.picks.unmutedNotice(pick.service), null)}>
           {words.picks.unmute}
         </CallButton>
       )}
@@ -75,28 +75,28 @@ function Rows({ found, muted, chosen, services, canEdit, reload }: PicksPageProp
   );
   return (
     <>
-      {chosen && !rows.some(({ pick }) => pick.id === chosen) && <p className="quiet">{words.picks.gone}</p>}
-      {rows.length > 0 && <PickHead found={found} axis={!muted} />}
+      {expandedId && !rows.some(({ pick }) => pick.id === expandedId) && <p className="quiet">{words.picks.noLongerListed}</p>}
+      {rows.length > 0 && <PickHead range={page} showsAxis={!showsMuted} />}
       <ol>
-        {rows.map(({ pick, away: dismissal }) =>
+        {rows.map(({ pick, dismissal }) =>
           dismissal ? (
             <li key={pick.id} className="pick away">
               <p className="what act">
-                <span role="status">{dismissal.said}</span>
+                <span role="status">{dismissal.notice}</span>
                 {dismissal.undo ? (
                   <CallButton
                     autoFocus
                     call={dismissal.undo}
-                    done={() => {
+                    onDone={() => {
                       setDismissed(without(pick.id));
-                      navigate(toPick(pick.id));
+                      navigate(pickUrl(pick.id));
                       reload();
                     }}
                   >
                     {words.picks.undo}
                   </CallButton>
                 ) : (
-                  <a className="link" autoFocus href={toPick(pick.id)}>
+                  <a className="link" autoFocus href={pickUrl(pick.id)}>
                     {words.picks.showIt}
                   </a>
                 )}
@@ -106,20 +106,20 @@ function Rows({ found, muted, chosen, services, canEdit, reload }: PicksPageProp
             <PickRow
               key={pick.id}
               pick={pick}
-              until={found.until}
-              several={hasSeveralInstances(pick.service, services)}
-              href={chosen === pick.id ? list : toPick(pick.id, muted)}
-              open={chosen === pick.id}
-              beside={muted ? mutedFor(pick) : undefined}
+              until={page.until}
+              isMultiInstance={hasSeveralInstances(pick.service, services)}
+              href={expandedId === pick.id ? listUrl : pickUrl(pick.id, showsMuted)}
+              isExpanded={expandedId === pick.id}
+              aside={showsMuted ? muteStatus(pick) : undefined}
             >
               <PickDetail pick={pick}>
-                <ManualGrouping pick={pick} regrouped={canEdit ? regrouped : null} />
-                {canEdit && !muted && (
+                <ManualGrouping pick={pick} onRegrouped={canEdit ? onRegrouped : null} />
+                {canEdit && !showsMuted && (
                   <PickActions
                     pick={pick}
-                    others={others(pick)}
+                    mergeCandidates={mergeCandidatesOf(pick)}
                     onDismissed={(notice, undo) => dismiss(pick, notice, undo)}
-                    regrouped={regrouped}
+                    onRegrouped={onRegrouped}
                   />
                 )}
               </PickDetail>
@@ -132,29 +132,29 @@ function Rows({ found, muted, chosen, services, canEdit, reload }: PicksPageProp
 }
 
 /** Renders the links to the full log, the muted picks and the rules. */
-function FooterLinks({ found, muted }: { found: Picks | null; muted: boolean }) {
+function FooterLinks({ page, showsMuted }: { page: Picks | null; showsMuted: boolean }) {
   const words = useWords();
   return (
     <p className="ways-on quiet">
-      {muted ? (
-        <a className="link" href={toPicks}>
+      {showsMuted ? (
+        <a className="link" href={PICKS_URL}>
           {words.picks.back}
         </a>
       ) : (
         <span>
-          {found && found.other > 0 && words.picks.usual(words.format.count(found.other), found.other === 1, found.picks.length === 0)}{" "}
-          <a className="link" href={toLogs()}>
+          {page && page.other > 0 && words.picks.unpickedLines(words.format.count(page.other), page.other === 1, page.picks.length === 0)}{" "}
+          <a className="link" href={logsUrl()}>
             {words.picks.showAll}
           </a>
         </span>
       )}
       <span className="act">
-        {!muted && (
-          <a className="link" href={toMuted}>
-            {words.picks.mutedOnes}
+        {!showsMuted && (
+          <a className="link" href={MUTED_PICKS_URL}>
+            {words.picks.mutedLink}
           </a>
         )}
-        <a className="link" href={toRules}>
+        <a className="link" href={RULES_URL}>
           {words.picks.rules}
         </a>
       </span>

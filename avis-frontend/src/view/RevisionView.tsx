@@ -1,13 +1,13 @@
 import { useMemo, useState } from "react";
-import { apply, revision, revisions, type StoredFile } from "../api/file";
-import { toEditorText } from "../model/breaks";
+import { applyFile, fetchRevision, fetchRevisions, type StoredFile } from "../api/file";
+import { toEditorText } from "../model/lineEndings";
 import { useWords } from "../words";
 import { CallButton } from "./CallButton";
 import { ChangeGraph } from "./ChangeGraph";
 import { ChangeList } from "./ChangeList";
 import { CodeField } from "./CodeField";
-import { Failure } from "./Failure";
-import { navigate, toFile } from "./route";
+import { ErrorMessage } from "./ErrorMessage";
+import { navigate, fileUrl } from "./route";
 import { useHeadline } from "./useHeadline";
 import { usePolled } from "./usePolled";
 import { useDifference } from "./useDifference";
@@ -25,22 +25,22 @@ interface RevisionViewProps {
  */
 export function RevisionView({ id, stored, canEdit, reload }: RevisionViewProps) {
   const words = useWords();
-  const { value: text, failure } = usePolled(`${id} ${canEdit}`, () => revision(id), 0);
-  const at = usePolled("revisions", revisions, 0).value?.find((one) => one.id === id)?.at;
-  const [confirming, setConfirming] = useState(false);
-  const same = text === stored.text;
+  const { value: text, failure } = usePolled(`${id} ${canEdit}`, () => fetchRevision(id), 0);
+  const savedAt = usePolled("revisions", fetchRevisions, 0).value?.find((revision) => revision.id === id)?.at;
+  const [isConfirming, setIsConfirming] = useState(false);
+  const isCurrent = text === stored.text;
   // The last argument marks the comparison as a rollback.
-  const { compared, failure: checkFailure } = useDifference(canEdit && text !== undefined && !same ? text : null, stored, true);
-  const other = useMemo(() => ({ text: toEditorText(stored.text).text, buttons: null }), [stored]);
-  useHeadline({ tone: "rest", strong: at ? words.file.revisionOf(words.format.stamp(Date.parse(at))) : words.file.title, quiet: same ? words.file.isToday : "", about: null });
+  const { comparison, failure: checkFailure } = useDifference(canEdit && text !== undefined && !isCurrent ? text : null, stored, true);
+  const comparedText = useMemo(() => ({ text: toEditorText(stored.text).text, buttons: null }), [stored]);
+  useHeadline({ tone: "rest", title: savedAt ? words.file.revisionOf(words.format.timestamp(Date.parse(savedAt))) : words.file.title, detail: isCurrent ? words.file.matchesCurrent : "", link: null });
   const rollBack = async () => {
     if (text === undefined || stored.version === null) return;
     // The last argument marks the change as a rollback.
-    const { faults } = await apply(text, stored.version, true).finally(reload);
+    const { faults } = await applyFile(text, stored.version, true).finally(reload);
     const error = faults.find(({ severity }) => severity === "ERROR");
     if (error) throw new Error(words.file.fault(`${error.line}`, error.message, error.hint));
   };
-  const difference = compared?.difference;
+  const difference = comparison?.difference;
   return (
     <div className="file-desk">
       <section className="file-text">
@@ -50,38 +50,38 @@ export function RevisionView({ id, stored, canEdit, reload }: RevisionViewProps)
           </p>
         ) : (
           <>
-            {!same && <p className="quiet">{words.file.revisionMeans}</p>}
-            <CodeField label={words.file.title} text={toEditorText(text).text} compareWith={same ? null : other} />
+            {!isCurrent && <p className="quiet">{words.file.revisionHelp}</p>}
+            <CodeField label={words.file.title} text={toEditorText(text).text} compareWith={isCurrent ? null : comparedText} />
           </>
         )}
         <p className="act">
-          {canEdit && text !== undefined && !same && !confirming && (
-            <button type="button" onClick={() => setConfirming(true)}>
+          {canEdit && text !== undefined && !isCurrent && !isConfirming && (
+            <button type="button" onClick={() => setIsConfirming(true)}>
               {words.file.rollBack}
             </button>
           )}
-          {confirming && (
+          {isConfirming && (
             <>
               {difference?.endsEverything && <strong role="alert">{words.file.endsEverything}</strong>}
-              <span>{words.file.sure}</span>
-              <CallButton autoFocus call={rollBack} done={() => navigate(toFile())}>
-                {words.file.yes}
+              <span>{words.file.confirmRollback}</span>
+              <CallButton autoFocus call={rollBack} onDone={() => navigate(fileUrl())}>
+                {words.file.rollbackButton}
               </CallButton>
-              <button type="button" className="plain" onClick={() => setConfirming(false)}>
-                {words.file.no}
+              <button type="button" className="plain" onClick={() => setIsConfirming(false)}>
+                {words.file.cancel}
               </button>
             </>
           )}
-          <a className="link" href={toFile()}>
+          <a className="link" href={fileUrl()}>
             {words.file.back}
           </a>
         </p>
-        <Failure text={checkFailure} />
+        <ErrorMessage text={checkFailure} />
       </section>
       <aside>
         {difference && (
           <section>
-            <h2>{words.file.wouldChange}</h2>
+            <h2>{words.file.rollbackChangesTitle}</h2>
             {difference.changes.length > 0 ? (
               <>
                 <ChangeGraph difference={difference} />

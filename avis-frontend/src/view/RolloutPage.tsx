@@ -1,17 +1,17 @@
 import { useState } from "react";
-import * as calls from "../api/rollout";
+import * as api from "../api/rollout";
 import type { Evidence, Rollout, RolloutStep } from "../api/rollout";
-import { rolloutHeadline, byMicroservice, figureText } from "../model/rollout";
+import { rolloutHeadline, groupByMicroservice, metricText } from "../model/rollout";
 import { useWords } from "../words";
-import { Icon, type Mark } from "./Icon";
+import { Icon, type IconName } from "./Icon";
 import { StaleDataNotice } from "./StaleDataNotice";
 import { RolloutPanel } from "./RolloutPanel";
-import { toWorker } from "./route";
+import { workerUrl } from "./route";
 import { useHeadline } from "./useHeadline";
 import { usePolled } from "./usePolled";
-import { useLast } from "./useLast";
+import { useLastDefined } from "./useLastDefined";
 
-const POLL_MS = 2_000;
+const POLL_INTERVAL_MS = 2_000;
 
 /**
  * Shows the latest rollout, which deploys a change to the workers in steps: one device, a tenth, and then all. Also shows the metrics
@@ -19,32 +19,32 @@ const POLL_MS = 2_000;
  */
 export function RolloutPage({ canEdit }: { canEdit: boolean }) {
   const words = useWords();
-  const [reloads, setReloads] = useState(0);
-  const { value, failure, heard } = usePolled(`rollout ${reloads}`, calls.rollout, POLL_MS);
-  const rollout = useLast(value);
+  const [reloadCount, setReloadCount] = useState(0);
+  const { value, failure, receivedAt } = usePolled(`rollout ${reloadCount}`, api.fetchRollout, POLL_INTERVAL_MS);
+  const rollout = useLastDefined(value);
   useHeadline(
     failure
-      ? { tone: "stale", strong: heard ? words.noNews(words.format.when(heard)) : words.noAnswer, quiet: words.tryingAgain, about: null }
+      ? { tone: "stale", title: receivedAt ? words.noUpdatesSince(words.format.eventTime(receivedAt)) : words.noAnswer, detail: words.tryingAgain, link: null }
       : rollout
         ? rolloutHeadline(rollout, words)
-        : { tone: "rest", strong: words.asking, quiet: "", about: null },
+        : { tone: "rest", title: words.connecting, detail: "", link: null },
   );
   if (!rollout || rollout.state === "none") {
     return (
       <main>
-        <p className="failure quiet">{failure ?? (rollout && words.rollout.noneMeans)}</p>
+        <p className="failure quiet">{failure ?? (rollout && words.rollout.noneHelp)}</p>
       </main>
     );
   }
-  const time = (iso: string | null) => words.format.when(Date.parse(iso ?? ""));
+  const formatTime = (iso: string | null) => words.format.eventTime(Date.parse(iso ?? ""));
   return (
     <main className="with-panel">
       <section className="rollout" aria-label={words.rollout.title} tabIndex={0}>
         <p className="where">
           <b>{words.rollout.title}</b>
-          <span className="quiet">{rollout.endedAt ? words.rollout.fromTo(time(rollout.startedAt), time(rollout.endedAt)) : words.rollout.since(time(rollout.startedAt))}</span>
+          <span className="quiet">{rollout.endedAt ? words.rollout.fromTo(formatTime(rollout.startedAt), formatTime(rollout.endedAt)) : words.rollout.since(formatTime(rollout.startedAt))}</span>
         </p>
-        <StaleDataNotice failure={failure} heard={heard} />
+        <StaleDataNotice failure={failure} receivedAt={receivedAt} />
         <ol className="steps" aria-label={words.rollout.steps}>
           {rollout.steps.map((step) => (
             <Step key={step.name} step={step} rollout={rollout} />
@@ -52,12 +52,12 @@ export function RolloutPage({ canEdit }: { canEdit: boolean }) {
         </ol>
         {rollout.evidence.length > 0 ? <Comparison evidence={rollout.evidence} /> : <p className="quiet">{words.rollout.noEvidence}</p>}
       </section>
-      <RolloutPanel rollout={rollout} canEdit={canEdit} changed={() => setReloads((before) => before + 1)} />
+      <RolloutPanel rollout={rollout} canEdit={canEdit} onChanged={() => setReloadCount((previous) => previous + 1)} />
     </main>
   );
 }
 
-const MARKS: Record<RolloutStep["state"] | "takenBack", Mark> = { waiting: "waiting", running: "starting", passed: "running", skipped: "ended", stopped: "failed", takenBack: "ended" };
+const STEP_ICONS: Record<RolloutStep["state"] | "takenBack", IconName> = { waiting: "waiting", running: "starting", passed: "running", skipped: "ended", stopped: "failed", takenBack: "ended" };
 /** Maximum number of device names per step. More would push the metrics off the screen. */
 const MAX_NAMES = 8;
 
@@ -65,20 +65,20 @@ function Step({ step: { name, state, size, devices, note }, rollout }: { step: R
   const words = useWords();
   // Undoing or stopping a rollout reverts all steps that have started. Show them neutrally as `takenBack`, except for the step at which
   // AION itself stopped the rollout.
-  const shown = state !== "waiting" && (rollout.state === "undone" || (rollout.state === "stopped" && state !== "stopped")) ? "takenBack" : state;
+  const displayState = state !== "waiting" && (rollout.state === "undone" || (rollout.state === "stopped" && state !== "stopped")) ? "takenBack" : state;
   return (
-    <li className={shown}>
-      <div className={`box ${shown === "stopped" ? "failed" : shown === "waiting" ? "asleep" : ""}`}>
+    <li className={displayState}>
+      <div className={`box ${displayState === "stopped" ? "failed" : displayState === "waiting" ? "asleep" : ""}`}>
         <span className="name">{words.rollout.step[name]}</span>
         {name !== "one" && <span className="times">{words.fleet.devices(size)}</span>}
         <span className="sub">
-          <Icon mark={MARKS[shown]} />
-          <span>{words.rollout.stepState[shown]}</span>
+          <Icon icon={STEP_ICONS[displayState]} />
+          <span>{words.rollout.stepState[displayState]}</span>
         </span>
       </div>
       <p className="names quiet">
         {devices.slice(0, MAX_NAMES).map((device) => (
-          <a key={device} href={toWorker(device)}>
+          <a key={device} href={workerUrl(device)}>
             {device}
           </a>
         ))}
@@ -100,14 +100,14 @@ function Comparison({ evidence }: { evidence: readonly Evidence[] }) {
     <table className="evidence">
       <thead>
         <tr>
-          {[words.rollout.compares, ...words.rollout.columns].map((title) => (
+          {[words.rollout.comparisonTitle, ...words.rollout.columns].map((title) => (
             <th key={title} scope="col">
               {title}
             </th>
           ))}
         </tr>
       </thead>
-      {byMicroservice(evidence).map(({ name, rows }) => (
+      {groupByMicroservice(evidence).map(({ name, rows }) => (
         <tbody key={name}>
           <tr>
             <th className="microservice" scope="rowgroup" colSpan={4}>
@@ -117,16 +117,16 @@ function Comparison({ evidence }: { evidence: readonly Evidence[] }) {
           {rows.map(({ figure, worse, now, before, others }) => (
             <tr key={figure} className={worse ? "worse" : undefined}>
               <th scope="row">
-                {words.rollout.figure[figure]}{" "}
+                {words.rollout.metrics[figure]}{" "}
                 {worse && (
                   <span className="bad">
-                    <Icon mark="failed" /> {words.rollout.worse}
+                    <Icon icon="failed" /> {words.rollout.worse}
                   </span>
                 )}
               </th>
-              <td className="now">{figureText(figure, now, words)}</td>
-              <td>{figureText(figure, before, words)}</td>
-              <td className="quiet">{figureText(figure, others, words)}</td>
+              <td className="now">{metricText(figure, now, words)}</td>
+              <td>{metricText(figure, before, words)}</td>
+              <td className="quiet">{metricText(figure, others, words)}</td>
             </tr>
           ))}
         </tbody>

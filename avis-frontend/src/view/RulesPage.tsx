@@ -1,18 +1,18 @@
 import { useEffect, useState } from "react";
 import { errorMessage } from "../api/calls";
 import { getDraft, storeDraft } from "../api/drafts";
-import * as calls from "../api/picks";
+import * as api from "../api/picks";
 import type { RuleFault, Service } from "../api/records";
 import { ensureDraft, relocateFaults, type RulesDraft } from "../model/rules";
 import { useWords } from "../words";
-import { Editor, showLine } from "./Editor";
-import { Failure } from "./Failure";
+import { TextAreaEditor, selectLine } from "./TextAreaEditor";
+import { ErrorMessage } from "./ErrorMessage";
 import { PickHead } from "./PickHead";
 import { PickRow, hasSeveralInstances } from "./PickRow";
-import { toPicks } from "./route";
+import { PICKS_URL } from "./route";
 import { usePolled } from "./usePolled";
 
-const FIELD = "rules";
+const EDITOR_ID = "rules";
 const EXAMPLE = `rules:
   - name: no label
     from: label-reader
@@ -27,13 +27,13 @@ const EXAMPLE = `rules:
  */
 export function RulesPage({ services, canEdit }: { services: readonly Service[]; canEdit: boolean }) {
   const words = useWords();
-  const { value, failure } = usePolled("rules", calls.rules, 0);
+  const { value, failure } = usePolled("rules", api.fetchRules, 0);
   return (
     <main>
       <div className="rules">
         <div>
           <h2>{words.picks.rulesTitle}</h2>
-          <p className="quiet">{words.picks.rulesMean}</p>
+          <p className="quiet">{words.picks.rulesHelp}</p>
         </div>
         {value ? (
           <Rules stored={value} services={services} canEdit={canEdit} />
@@ -43,7 +43,7 @@ export function RulesPage({ services, canEdit }: { services: readonly Service[];
           </p>
         )}
         <p>
-          <a className="link" href={toPicks}>
+          <a className="link" href={PICKS_URL}>
             {words.picks.back}
           </a>
         </p>
@@ -52,131 +52,131 @@ export function RulesPage({ services, canEdit }: { services: readonly Service[];
   );
 }
 
-interface Checked {
+interface Validation {
   text: string;
   faults: readonly RuleFault[];
 }
 
-function Rules({ stored, services, canEdit }: { stored: calls.Rules; services: readonly Service[]; canEdit: boolean }) {
+function Rules({ stored, services, canEdit }: { stored: api.Rules; services: readonly Service[]; canEdit: boolean }) {
   const words = useWords();
   const { count } = words.format;
-  const [first] = useState(() => ensureDraft(getDraft<RulesDraft>(FIELD), stored.text));
+  const [initialDraft] = useState(() => ensureDraft(getDraft<RulesDraft>(EDITOR_ID), stored.text));
   // The stored rules on which the user's text is based.
-  const [known, setKnown] = useState(first.known);
-  const [text, setText] = useState(first.text);
-  const [checked, setChecked] = useState<Checked>(stored);
-  const [tried, setTried] = useState<calls.RuleTrial | null>(null);
+  const [baseText, setBaseText] = useState(initialDraft.known);
+  const [text, setText] = useState(initialDraft.text);
+  const [validation, setValidation] = useState<Validation>(stored);
+  const [dryRunResult, setDryRunResult] = useState<api.RuleTrial | null>(null);
   // Rules that another user has saved meanwhile. The first attempt to save only reports the conflict, and a second attempt overwrites them.
-  const [theirs, setTheirs] = useState<string | null>(null);
-  const [busy, setBusy] = useState<"" | "trying" | "saving">("");
+  const [conflictingText, setConflictingText] = useState<string | null>(null);
+  const [runningAction, setRunningAction] = useState<"" | "trying" | "saving">("");
   const [notice, setNotice] = useState("");
   const [failure, setFailure] = useState("");
-  const faults = relocateFaults(checked.faults, checked.text, text);
+  const faults = relocateFaults(validation.faults, validation.text, text);
   /** The latest stored version of the rules that the user has been told about. */
-  const lastSeen = theirs ?? known;
-  useEffect(() => storeDraft(FIELD, text === lastSeen ? null : { text, known }), [text, lastSeen, known]);
+  const lastSeenText = conflictingText ?? baseText;
+  useEffect(() => storeDraft(EDITOR_ID, text === lastSeenText ? null : { text, known: baseText }), [text, lastSeenText, baseText]);
 
-  const change = (next: string) => {
+  const onChange = (next: string) => {
     setText(next);
     setNotice("");
   };
-  const act = async (action: typeof busy, call: () => Promise<void>) => {
-    if (busy) return;
-    setBusy(action);
+  const runAction = async (action: typeof runningAction, call: () => Promise<void>) => {
+    if (runningAction) return;
+    setRunningAction(action);
     setNotice("");
     setFailure("");
-    setTried(null);
+    setDryRunResult(null);
     try {
       await call();
-    } catch (reason) {
-      setFailure(errorMessage(reason));
+    } catch (error) {
+      setFailure(errorMessage(error));
     }
-    setBusy("");
+    setRunningAction("");
   };
   const showFaults = (faults: readonly RuleFault[]) => {
-    setChecked({ text, faults });
-    if (faults[0]) showLine(FIELD, faults[0].line);
+    setValidation({ text, faults });
+    if (faults[0]) selectLine(EDITOR_ID, faults[0].line);
   };
   const dryRun = () =>
-    act("trying", async () => {
-      const found = await calls.tryRules(text);
-      showFaults(found.faults);
-      if (found.faults.length === 0 || found.lines > 0) setTried(found);
+    runAction("trying", async () => {
+      const result = await api.tryRules(text);
+      showFaults(result.faults);
+      if (result.faults.length === 0 || result.lines > 0) setDryRunResult(result);
     });
   const save = () =>
-    act("saving", async () => {
-      const { text: newest } = await calls.rules();
-      if (newest !== lastSeen) {
-        setTheirs(newest);
+    runAction("saving", async () => {
+      const { text: storedText } = await api.fetchRules();
+      if (storedText !== lastSeenText) {
+        setConflictingText(storedText);
         return;
       }
-      const saved = await calls.saveRules(text);
-      showFaults(saved.faults);
-      if (!saved.saved) return;
+      const result = await api.saveRules(text);
+      showFaults(result.faults);
+      if (!result.saved) return;
       // Update the draft directly, because the user may have left the page. Keep anything typed since the save started.
-      const draft = getDraft<RulesDraft>(FIELD);
-      storeDraft(FIELD, draft && draft.text !== text ? { ...draft, known: text } : null);
-      setTheirs(null);
-      setKnown(text);
+      const draft = getDraft<RulesDraft>(EDITOR_ID);
+      storeDraft(EDITOR_ID, draft && draft.text !== text ? { ...draft, known: text } : null);
+      setConflictingText(null);
+      setBaseText(text);
       setNotice(words.picks.saved);
     });
 
   return (
     <>
-      <Editor
-        id={FIELD}
+      <TextAreaEditor
+        id={EDITOR_ID}
         label={words.picks.rules}
         value={text}
         faults={faults}
-        change={change}
-        submit={() => void dryRun()}
+        onChange={onChange}
+        onSubmit={() => void dryRun()}
         readOnly={!canEdit}
       />
       {canEdit && (
         <p className="act">
           {!text.trim() && (
-            <button type="button" className="plain" onClick={() => change(EXAMPLE)}>
+            <button type="button" className="plain" onClick={() => onChange(EXAMPLE)}>
               {words.picks.example}
             </button>
           )}
-          <button type="button" className="plain" disabled={busy !== ""} onClick={() => void dryRun()}>
+          <button type="button" className="plain" disabled={runningAction !== ""} onClick={() => void dryRun()}>
             {words.picks.tryRules}
           </button>
-          <button type="button" disabled={busy !== "" || text === lastSeen} onClick={() => void save()}>
+          <button type="button" disabled={runningAction !== "" || text === lastSeenText} onClick={() => void save()}>
             {words.picks.save}
           </button>
           <span role="status">
-            {busy === "trying"
+            {runningAction === "trying"
               ? words.picks.trying
-              : notice || [faults.length > 0 && words.picks.faults(faults.length), text !== lastSeen && words.picks.unsaved].filter(Boolean).join(" ")}
+              : notice || [faults.length > 0 && words.picks.faults(faults.length), text !== lastSeenText && words.picks.unsaved].filter(Boolean).join(" ")}
           </span>
         </p>
       )}
-      <Failure text={failure} />
-      {theirs !== null && (
+      <ErrorMessage text={failure} />
+      {conflictingText !== null && (
         <p className="act" role="alert">
           <span>{words.picks.changedMeanwhile}</span>
           <button
             type="button"
             className="plain"
             onClick={() => {
-              setKnown(theirs);
-              setText(theirs);
-              setChecked({ text: theirs, faults: [] });
-              setTheirs(null);
+              setBaseText(conflictingText);
+              setText(conflictingText);
+              setValidation({ text: conflictingText, faults: [] });
+              setConflictingText(null);
             }}
           >
             {words.picks.takeTheirs}
           </button>
         </p>
       )}
-      {tried && (
+      {dryRunResult && (
         <section className="tried" aria-label={words.picks.tryRules}>
-          <p role="status">{words.picks.wouldPick(tried.picks.length, count(tried.picks.length), count(tried.lines))}</p>
-          {tried.picks.length > 0 && <PickHead found={tried} />}
+          <p role="status">{words.picks.wouldPick(dryRunResult.picks.length, count(dryRunResult.picks.length), count(dryRunResult.lines))}</p>
+          {dryRunResult.picks.length > 0 && <PickHead range={dryRunResult} />}
           <ol>
-            {tried.picks.map((pick) => (
-              <PickRow key={pick.id} pick={pick} until={tried.until} several={hasSeveralInstances(pick.service, services)} />
+            {dryRunResult.picks.map((pick) => (
+              <PickRow key={pick.id} pick={pick} until={dryRunResult.until} isMultiInstance={hasSeveralInstances(pick.service, services)} />
             ))}
           </ol>
         </section>

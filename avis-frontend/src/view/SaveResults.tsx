@@ -1,32 +1,32 @@
 import { useState } from "react";
-import { collect, type ResultPages } from "../api/results";
+import { collectResults, type PageFetcher } from "../api/results";
 import { useWords } from "../words";
 import { useCall } from "./useCall";
-import { useRun } from "./useRun";
+import { useAbortController } from "./useAbortController";
 
 /** A button that downloads the results of a search as a file, including those that the page has not loaded. */
-export function SaveResults({ pages, name, label, header }: { pages: ResultPages; name: string; label?: string; header?: string }) {
+export function SaveResults({ fetchPage, fileName, label, header }: { fetchPage: PageFetcher; fileName: string; label?: string; header?: string }) {
   const words = useWords();
   const { count } = words.format;
-  const [run, setRun] = useRun();
+  const [activeController, setActiveController] = useAbortController();
   const [notice, setNotice] = useState("");
   const save = async () => {
     const controller = new AbortController();
-    setRun(controller);
+    setActiveController(controller);
     setNotice("");
     try {
-      const { rows, complete } = await collect(pages, (found) => setNotice(words.found(found)), controller.signal);
+      const { rows, complete } = await collectResults(fetchPage, (rowCount) => setNotice(words.matchCount(rowCount)), controller.signal);
       setNotice(controller.signal.aborted || complete ? "" : words.savedNewest(count(rows.length)));
-      if (!controller.signal.aborted) download(header ? [header, ...rows] : rows, name);
+      if (!controller.signal.aborted) download(header ? [header, ...rows] : rows, fileName);
     } finally {
-      setRun(null);
+      setActiveController(null);
     }
   };
-  const { failure, go } = useCall(save, () => {});
+  const { failure, run } = useCall(save, () => {});
   return (
     <>
-      <button type="button" className="link" onClick={run ? () => run.abort() : go}>
-        {run ? words.disk.cancel : (label ?? words.saveResults)}
+      <button type="button" className="link" onClick={activeController ? () => activeController.abort() : run}>
+        {activeController ? words.disk.cancel : (label ?? words.saveResults)}
       </button>
       {(failure || notice) && (
         <span className={failure ? "bad" : "quiet"} role={failure ? "alert" : undefined}>
@@ -38,12 +38,12 @@ export function SaveResults({ pages, name, label, header }: { pages: ResultPages
 }
 
 /** How long the object URL stays valid for the browser to start the download. */
-const URL_LIFETIME = 60_000;
+const URL_LIFETIME_MS = 60_000;
 
-function download(rows: readonly string[], name: string) {
+function download(rows: readonly string[], fileName: string) {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob(rows.map((row) => `${row}\n`), { type: "application/octet-stream" }));
-  link.download = name;
+  link.download = fileName;
   link.click();
-  window.setTimeout(() => URL.revokeObjectURL(link.href), URL_LIFETIME);
+  window.setTimeout(() => URL.revokeObjectURL(link.href), URL_LIFETIME_MS);
 }

@@ -3,10 +3,10 @@ import { renderToString } from "react-dom/server";
 import { expect, it } from "vitest";
 import { storeDraft } from "../api/drafts";
 import type { Service } from "../api/records";
-import { SendPage, typedIn } from "./SendPage";
+import { SendPage, editedMetadata } from "./SendPage";
 
 const service = (name: string) => ({ name, instances: [{ number: 1, mode: "always", state: "running" }], nextService: {} }) as unknown as Service;
-const shown = (chosen: string) => renderToString(createElement(SendPage, { services: ["a", "b"].map(service), chosen, canEdit: true }));
+const shown = (requestedService: string) => renderToString(createElement(SendPage, { services: ["a", "b"].map(service), requestedService, canEdit: true }));
 
 it("shows what was typed for a service in the form of that one only", () => {
   storeDraft("send a", "typed for a");
@@ -15,5 +15,5 @@ it("shows what was typed for a service in the form of that one only", () => {
 });
 
 it("keeps no empty field", () => {
-  expect([" \n", "{\n  \n}", "{"].map(typedIn)).toEqual([null, null, "{"]);
+  expect([" \n", "{\n  \n}", "{"].map(editedMetadata)).toEqual([null, null, "{"]);
 });

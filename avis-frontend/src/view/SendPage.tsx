@@ -1,82 +1,82 @@
 import { useEffect, useState } from "react";
-import * as calls from "../api/calls";
+import * as api from "../api/calls";
 import { getDraft, storeDraft } from "../api/drafts";
 import type { Service } from "../api/records";
-import { takesKanban } from "../model/state";
+import { hasInputQueue } from "../model/state";
 import { useWords } from "../words";
-import { leaveOnEscape } from "./Editor";
-import { Failure } from "./Failure";
-import { navigate, toFlow } from "./route";
+import { leaveOnEscape } from "./TextAreaEditor";
+import { ErrorMessage } from "./ErrorMessage";
+import { navigate, flowUrl } from "./route";
 import { useSelection } from "./useSelection";
 
 interface SendPageProps {
   /** The services, or null until they have loaded. */
   services: readonly Service[] | null;
   /** The service that the URL names. */
-  chosen: string | null;
+  requestedService: string | null;
   canEdit: boolean;
 }
 
 /** The recipient of the most recent draft. The metadata text is stored separately for each service. */
-interface Draft {
+interface RecipientDraft {
   service: string;
   number: string;
   key: string;
 }
 
-const PAGE = "send";
-const EMPTY = "{\n  \n}";
-const draftKey = (service: string) => `${PAGE} ${service}`;
+const DRAFT_KEY = "send";
+const METADATA_TEMPLATE = "{\n  \n}";
+const metadataDraftKey = (service: string) => `${DRAFT_KEY} ${service}`;
 /** Returns the metadata text, or null if it is blank or the unchanged template. */
-export const typedIn = (metadata: string) => (metadata === EMPTY || !metadata.trim() ? null : metadata);
+export const editedMetadata = (metadata: string) => (metadata === METADATA_TEMPLATE || !metadata.trim() ? null : metadata);
 
 /**
  * Lets the user send a kanban manually, and opens its flow once RabbitMQ has accepted it. `canEdit` is whether the user may make changes.
  */
-export function SendPage({ services, chosen, canEdit }: SendPageProps) {
+export function SendPage({ services, requestedService, canEdit }: SendPageProps) {
   const words = useWords();
-  const [draft] = useState(() => getDraft<Draft>(PAGE));
-  const receivers = services?.filter(takesKanban) ?? [];
-  const [picked, pick] = useSelection(
+  const [draft] = useState(() => getDraft<RecipientDraft>(DRAFT_KEY));
+  const receivers = services?.filter(hasInputQueue) ?? [];
+  const [selectedName, selectName] = useSelection(
     receivers.map(({ name }) => name),
-    chosen ?? draft?.service ?? "",
+    requestedService ?? draft?.service ?? "",
   );
-  const service = receivers.find(({ name }) => name === picked);
+  const service = receivers.find(({ name }) => name === selectedName);
   // Restore the draft's instance number and connection key, unless the URL names another service.
-  const restored = chosen === null || chosen === draft?.service ? draft : null;
-  const numbers = service ? numbersOf(service) : [];
-  const [number, pickNumber] = useSelection(numbers, restored?.number);
-  const keys = service ? keysTo(service.name, services ?? []) : [];
-  const [key, pickKey] = useSelection(keys, restored?.key);
-  const [typed, setTyped] = useState({ service: "", metadata: EMPTY });
+  const restoredDraft = requestedService === null || requestedService === draft?.service ? draft : null;
+  const instanceNumbers = service ? instanceNumbersOf(service) : [];
+  const [number, selectNumber] = useSelection(instanceNumbers, restoredDraft?.number);
+  const keys = service ? connectionKeysTo(service.name, services ?? []) : [];
+  const [key, selectKey] = useSelection(keys, restoredDraft?.key);
+  const [input, setInput] = useState({ service: "", metadata: METADATA_TEMPLATE });
   // Keep the text if the selected service has been removed.
-  const receiver = picked || typed.service;
-  const metadata = typed.service === receiver ? typed.metadata : (getDraft<string>(draftKey(receiver)) ?? EMPTY);
+  const receiver = selectedName || input.service;
+  const metadata = input.service === receiver ? input.metadata : (getDraft<string>(metadataDraftKey(receiver)) ?? METADATA_TEMPLATE);
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState("");
-  const fault = faultIn(metadata);
+  const jsonError = validateMetadata(metadata);
   useEffect(() => {
     // No service is selected until the services have loaded.
-    if (!picked) return;
-    const text = typedIn(metadata);
-    storeDraft(draftKey(picked), text);
-    storeDraft(PAGE, text && { service: picked, number, key });
-  }, [picked, number, key, metadata]);
-  const ready = service && number && (key || keys.length === 0) && fault === null && !busy;
+    if (!selectedName) return;
+    const text = editedMetadata(metadata);
+    storeDraft(metadataDraftKey(selectedName), text);
+    storeDraft(DRAFT_KEY, text && { service: selectedName, number, key });
+  }, [selectedName, number, key, metadata]);
+  const canSend = service && number && (key || keys.length === 0) && jsonError === null && !busy;
   const send = async () => {
-    if (!ready) return;
+    if (!canSend) return;
     setBusy(true);
     setFailure("");
     try {
-      const { flow } = await calls.send(service.name, Number(number), key, metadata);
+      const { flow } = await api.sendKanban(service.name, Number(number), key, metadata);
       // Clear the draft directly, because the user may have left the page. Keep it if it was edited during the request.
-      if (getDraft<string>(draftKey(picked)) === metadata) {
-        storeDraft(draftKey(picked), null);
-        storeDraft(PAGE, null);
+      if (getDraft<string>(metadataDraftKey(selectedName)) === metadata) {
+        storeDraft(metadataDraftKey(selectedName), null);
+        storeDraft(DRAFT_KEY, null);
       }
-      navigate(toFlow(flow));
-    } catch (reason) {
-      setFailure(calls.errorMessage(reason));
+      navigate(flowUrl(flow));
+    } catch (error) {
+      setFailure(api.errorMessage(error));
       setBusy(false);
     }
   };
@@ -91,7 +91,7 @@ export function SendPage({ services, chosen, canEdit }: SendPageProps) {
       >
         <div>
           <h2>{words.sendTitle}</h2>
-          <p className="quiet">{words.sendMeans}</p>
+          <p className="quiet">{words.sendHelp}</p>
         </div>
         {receivers.length === 0 && services && <p>{words.noService}</p>}
         {receivers.length > 0 && canEdit && (
@@ -99,29 +99,29 @@ export function SendPage({ services, chosen, canEdit }: SendPageProps) {
             <div className="row">
               <label className="wide">
                 {words.sendTo}
-                <Values
+                <RequiredSelect
                   autoFocus
-                  value={picked}
+                  value={selectedName}
                   values={receivers.map(({ name }) => name)}
-                  pick={(name) => {
-                    pick(name);
+                  onSelect={(name) => {
+                    selectName(name);
                     // Carry the text over to the newly selected service, unless that service has its own draft.
-                    if (getDraft<string>(draftKey(name)) === null) setTyped({ service: name, metadata });
-                    pickNumber("");
-                    pickKey("");
+                    if (getDraft<string>(metadataDraftKey(name)) === null) setInput({ service: name, metadata });
+                    selectNumber("");
+                    selectKey("");
                   }}
                 />
               </label>
-              {(numbers.length > 1 || (service && !number)) && (
+              {(instanceNumbers.length > 1 || (service && !number)) && (
                 <label>
-                  {words.number}
-                  <Values value={number} values={numbers} pick={pickNumber} />
+                  {words.instanceNumber}
+                  <RequiredSelect value={number} values={instanceNumbers} onSelect={selectNumber} />
                 </label>
               )}
-              {(keys.some((one) => one !== "default") || (keys.length > 0 && !key)) && (
+              {(keys.some((candidate) => candidate !== "default") || (keys.length > 0 && !key)) && (
                 <label>
                   {words.connectionKey}
-                  <Values value={key} values={keys} pick={pickKey} />
+                  <RequiredSelect value={key} values={keys} onSelect={selectKey} />
                 </label>
               )}
             </div>
@@ -132,9 +132,9 @@ export function SendPage({ services, chosen, canEdit }: SendPageProps) {
                 rows={8}
                 spellCheck={false}
                 value={metadata}
-                aria-invalid={fault !== null}
+                aria-invalid={jsonError !== null}
                 aria-describedby="fault"
-                onChange={({ target }) => setTyped({ service: receiver, metadata: target.value })}
+                onChange={({ target }) => setInput({ service: receiver, metadata: target.value })}
                 onKeyDown={(event) => {
                   leaveOnEscape(event);
                   if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) event.currentTarget.form?.requestSubmit();
@@ -142,11 +142,11 @@ export function SendPage({ services, chosen, canEdit }: SendPageProps) {
               />
             </label>
             <p id="fault" className="fault" role="status">
-              {fault === null ? "" : fault ? words.notJson(fault) : words.object}
+              {jsonError === null ? "" : jsonError ? words.notJson(jsonError) : words.mustBeObject}
             </p>
-            <Failure text={failure} />
+            <ErrorMessage text={failure} />
             <p className="act">
-              <button type="submit" disabled={!ready}>
+              <button type="submit" disabled={!canSend}>
                 {words.send}
               </button>
             </p>
@@ -157,40 +157,40 @@ export function SendPage({ services, chosen, canEdit }: SendPageProps) {
   );
 }
 
-interface ValuesProps {
+interface RequiredSelectProps {
   /** The selected value, or an empty string if it no longer exists. */
   value: string;
   values: readonly string[];
-  pick: (value: string) => void;
+  onSelect: (value: string) => void;
   autoFocus?: boolean;
 }
 
-function Values({ value, values, pick, autoFocus = false }: ValuesProps) {
+function RequiredSelect({ value, values, onSelect, autoFocus = false }: RequiredSelectProps) {
   return (
-    <select required autoFocus={autoFocus} value={value} onChange={({ target }) => pick(target.value)}>
+    <select required autoFocus={autoFocus} value={value} onChange={({ target }) => onSelect(target.value)}>
       {!value && <option value="" />}
-      {values.map((one) => (
-        <option key={one}>{one}</option>
+      {values.map((option) => (
+        <option key={option}>{option}</option>
       ))}
     </select>
   );
 }
 
-const numbersOf = ({ instances }: Service) =>
+const instanceNumbersOf = ({ instances }: Service) =>
   Array.from({ length: Math.max(1, ...instances.map(({ number }) => number)) }, (_, index) => `${index + 1}`);
 
 /** Returns the connection keys that route to a service. A microservice may behave differently for each key. */
-export function keysTo(service: string, services: readonly Service[]): string[] {
+export function connectionKeysTo(service: string, services: readonly Service[]): string[] {
   const keys = services.flatMap(({ nextService }) => Object.entries(nextService).flatMap(([key, names]) => (names.includes(service) ? [key] : [])));
   return [...new Set(keys)].sort();
 }
 
 /** Validates metadata text. Returns null for a JSON object, an empty string for other JSON, and the parser's message for invalid JSON. */
-export function faultIn(text: string): string | null {
+export function validateMetadata(text: string): string | null {
   try {
     const value = JSON.parse(text) as unknown;
     return typeof value === "object" && value !== null && !Array.isArray(value) ? null : "";
-  } catch (failure) {
-    return failure instanceof Error ? failure.message : String(failure);
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
   }
 }

@@ -1,38 +1,38 @@
 import { useMemo, useSyncExternalStore } from "react";
-import { currentPulse, onPulse } from "../api/pulse";
+import { currentSnapshot, onSnapshot } from "../api/snapshot";
 import { useWords } from "../words";
 
 /** The wildcard for all microservices, as in `aionctl device allow`. */
-const ALL = "all";
+const ALL_SERVICES = "all";
 
 interface ServiceChoiceProps {
-  chosen: readonly string[];
-  choose: (services: string[]) => void;
+  selected: readonly string[];
+  onChange: (services: string[]) => void;
 }
 
 /** Lets the user choose which microservices on this device another device may send to. */
-export function ServiceChoice({ chosen, choose }: ServiceChoiceProps) {
+export function ServiceChoice({ selected, onChange }: ServiceChoiceProps) {
   const words = useWords();
-  const { services } = useSyncExternalStore(onPulse, currentPulse);
-  const all = chosen.includes(ALL);
+  const { services } = useSyncExternalStore(onSnapshot, currentSnapshot);
+  const allowsAll = selected.includes(ALL_SERVICES);
   // Include selected services that have since been removed from services.yml.
-  const names = useMemo(() => [...new Set([...services.map(({ name }) => name), ...chosen.filter((one) => one !== ALL)])].sort(), [services, chosen]);
-  const box = (name: string, label: string, checked: boolean) => (
+  const names = useMemo(() => [...new Set([...services.map(({ name }) => name), ...selected.filter((service) => service !== ALL_SERVICES)])].sort(), [services, selected]);
+  const checkbox = (name: string, label: string, checked: boolean) => (
     <label key={name}>
       <input
         type="checkbox"
         checked={checked}
-        disabled={all && name !== ALL}
-        onChange={({ target }) => choose(target.checked ? [...chosen, name] : chosen.filter((one) => one !== name))}
+        disabled={allowsAll && name !== ALL_SERVICES}
+        onChange={({ target }) => onChange(target.checked ? [...selected, name] : selected.filter((service) => service !== name))}
       />
       {label}
     </label>
   );
   return (
     <fieldset className="choice">
-      <legend>{words.devices.allowed}</legend>
-      {box(ALL, words.devices.all, all)}
-      {names.map((name) => box(name, name, all || chosen.includes(name)))}
+      <legend>{words.devices.allowedServices}</legend>
+      {checkbox(ALL_SERVICES, words.devices.allServices, allowsAll)}
+      {names.map((name) => checkbox(name, name, allowsAll || selected.includes(name)))}
     </fieldset>
   );
 }

@@ -1,16 +1,16 @@
 import { useSyncExternalStore } from "react";
-import * as calls from "../api/calls";
-import { currentPulse } from "../api/pulse";
+import * as api from "../api/calls";
+import { currentSnapshot } from "../api/snapshot";
 import type { Service } from "../api/records";
-import { onSignIn, signInState } from "../api/session";
-import { byUrgency, shownAlarm } from "../model/alarms";
-import { worstOf } from "../model/cycle";
+import { onSessionChange, signInState } from "../api/session";
+import { byUrgency, toShowAlarm } from "../model/alarms";
+import { worstCycleOf } from "../model/cycle";
 import { definitionOf } from "../model/file";
 import { edgeId, type Graph, type GraphEdge } from "../model/graph";
-import type { Live, LiveNode } from "../model/live";
-import { visible } from "../model/readable";
-import { searchOf } from "../model/search";
-import { inTrouble, stateOf, takesKanban } from "../model/state";
+import type { LiveState, LiveNode } from "../model/live";
+import { escapeHidden } from "../model/safeText";
+import { parseKanbanSearch } from "../model/search";
+import { isInTrouble, stateOfInstance, hasInputQueue } from "../model/state";
 import { useWords } from "../words";
 import { AlarmLine } from "./AlarmLine";
 import { CycleCause, CycleState } from "./CycleState";
@@ -20,9 +20,9 @@ import { LatestKanban } from "./LatestKanban";
 import { LatestPicture } from "./LatestPicture";
 import { LiveVideo } from "./LiveVideo";
 import { Output } from "./Output";
-import { Panel, Part } from "./Panel";
-import { toAlarms, toCycle, toEdge, toFile, toFlow, toQueue, toSearch, toSend, toService, toWorker } from "./route";
-import { nodeText, stateText, waitingText } from "./says";
+import { Panel, PanelSection } from "./Panel";
+import { ALARMS_URL, cycleUrl, edgeUrl, fileUrl, flowUrl, queueUrl, kanbanSearchUrl, sendUrl, serviceUrl, workerUrl } from "./route";
+import { nodeText, stateText, waitingText } from "./statusText";
 import { ServiceCurve } from "./ServiceCurve";
 import { PolledCapacityAdvice } from "./CapacityAdvice";
 import { usePolled } from "./usePolled";
@@ -32,22 +32,22 @@ interface ServicePanelProps {
   id: string;
   services: readonly Service[];
   graph: Graph;
-  live: Live;
+  live: LiveState;
 }
 
 /** Shows the details of one service: its diagnosis, metrics, output and definition in services.yml. */
 export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
   const service = services.find(({ name }) => name === id);
   const words = useWords();
-  const session = useSyncExternalStore(onSignIn, signInState);
+  const session = useSyncExternalStore(onSessionChange, signInState);
   const node = live.nodes.get(id);
   // An id such as `camera@edge-2` is a service on another device.
   const [localName = id, device] = id.split("@");
   if (device) {
     return (
       <Panel title={id}>
-        {currentPulse().workers.some(({ name }) => name === device) ? (
-          <a className="link" href={toWorker(device, toService(localName))}>
+        {currentSnapshot().workers.some(({ name }) => name === device) ? (
+          <a className="link" href={workerUrl(device, serviceUrl(localName))}>
             {words.fleet.serviceOn(localName, device)}
           </a>
         ) : (
@@ -60,43 +60,43 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
   if (!service || !node) {
     return (
       <Panel title={id}>
-        <p>{words.gone(id)}</p>
+        <p>{words.noLongerExists(id)}</p>
       </Panel>
     );
   }
   const { state } = node;
-  const alarms = (live.facts.raised ?? []).filter((one) => one.service === id).map(shownAlarm).sort(byUrgency);
+  const alarms = (live.facts.raisedAlarms ?? []).filter((alarm) => alarm.service === id).map(toShowAlarm).sort(byUrgency);
   // A service's cycle is the period within which it must send or handle each kanban. Show the least punctual instance.
-  const cycle = worstOf(node.cycles);
+  const cycle = worstCycleOf(node.cycles);
   const stuckFlow = service.instances.find(({ stuck }) => stuck?.flow)?.stuck?.flow;
   // The graph has no edges for kanban from other devices, so assume that a service receives kanban unless it has only outgoing edges.
-  const receives = graph.edges.some(({ to }) => to === id) || !graph.edges.some(({ from }) => from === id);
+  const receivesKanban = graph.edges.some(({ to }) => to === id) || !graph.edges.some(({ from }) => from === id);
   return (
     <Panel title={id}>
-      <p className={`state ${inTrouble(state.kind) ? state.kind : ""}`}>
-        <Icon mark={state.kind} />
+      <p className={`state ${isInTrouble(state.kind) ? state.kind : ""}`}>
+        <Icon icon={state.kind} />
         {nodeText(node, live.at, words)}
       </p>
-      <ServiceDiagnosis service={id} instances={state.instances} />
+      <ServiceDiagnosis service={id} instanceCount={state.instanceCount} />
       {alarms.length > 0 && (
-        <Part title={words.alarms.title} beside={<a className="link" href={toAlarms}>{words.alarms.raised(alarms.length)}</a>}>
-          <ul>{alarms.slice(0, 10).map((alarm) => <AlarmLine key={alarm.id} alarm={alarm} calls={{}} live now={live.at} />)}</ul>
-        </Part>
+        <PanelSection title={words.alarms.title} aside={<a className="link" href={ALARMS_URL}>{words.alarms.alarmCount(alarms.length)}</a>}>
+          <ul>{alarms.slice(0, 10).map((alarm) => <AlarmLine key={alarm.id} alarm={alarm} calls={{}} isOnline now={live.at} />)}</ul>
+        </PanelSection>
       )}
       {stuckFlow && (
         <p>
-          <a className="link" href={toFlow(stuckFlow)}>
-            {words.heldKanban}
+          <a className="link" href={flowUrl(stuckFlow)}>
+            {words.showStuckKanban}
           </a>
         </p>
       )}
       {(node.queue === "growing" || node.queue === "steady") && <PolledCapacityAdvice service={service} services={services} live={live} />}
-      {service.readyMade === "browser" && receives && <LiveVideo service={service} />}
+      {service.readyMade === "browser" && receivesKanban && <LiveVideo service={service} />}
       {cycle && (
-        <Part
-          title={`${words.cycle.title} ${words.format.time(cycle.cycleMs)}`}
-          beside={
-            <a className="link" href={toCycle(id)}>
+        <PanelSection
+          title={`${words.cycle.title} ${words.format.shortDuration(cycle.cycleMs)}`}
+          aside={
+            <a className="link" href={cycleUrl(id)}>
               {words.cycle.lateCycles}
             </a>
           }
@@ -105,53 +105,53 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
             <CycleState cycle={cycle} />
             <CycleCause cycle={cycle} />
           </div>
-        </Part>
+        </PanelSection>
       )}
-      <Numbers node={node} service={service} />
+      <ServiceMetrics node={node} service={service} />
       <ServiceCurve service={id} />
       {service.instances.length > 1 && <Instances service={service} live={live} node={node} />}
       <LatestPicture service={id} />
       <LatestKanban key={`kanban ${id}`} service={id} />
-      <Output key={id} service={id} numbers={[...new Set(service.instances.map(({ number }) => number))]} />
+      <Output key={id} service={id} instanceNumbers={[...new Set(service.instances.map(({ number }) => number))]} />
       <Edges graph={graph} live={live} id={id} />
-      <Part title={words.kanban}>
+      <PanelSection title={words.kanban}>
         <ul className="ways">
           <li>
-            <a className="link" href={toSearch({ ...searchOf(""), service: id })}>
-              {words.itsKanban}
+            <a className="link" href={kanbanSearchUrl({ ...parseKanbanSearch(""), service: id })}>
+              {words.showFinishedKanban}
             </a>
           </li>
-          {session === "in" && takesKanban(service) && (
+          {session === "in" && hasInputQueue(service) && (
             <li>
-              <a className="link" href={toSend(id)}>
+              <a className="link" href={sendUrl(id)}>
                 {words.sendTitle}
               </a>
             </li>
           )}
         </ul>
-      </Part>
-      <Definition id={id} />
+      </PanelSection>
+      <DefinitionSection id={id} />
     </Panel>
   );
 }
 
 /** Shows a service's rates and totals. */
-function Numbers({ node, service }: { node: LiveNode; service: Service }) {
+function ServiceMetrics({ node, service }: { node: LiveNode; service: Service }) {
   const words = useWords();
-  const { rate, count, when } = words.format;
-  const handled = node.counts.lines
+  const { rate, count, eventTime } = words.format;
+  const activityTimes = node.counts.perInstance
     .flatMap(({ lastIn, lastOut }) => [lastIn?.at, lastOut?.at])
     .flatMap((at) => (at ? [Date.parse(at)] : []));
   const restarts = service.instances.reduce((sum, instance) => sum + instance.restarts, 0);
   // The kanban consumed by instances that do not report their work, such as plain AMQP consumers.
-  const unreported = node.counts.lines.reduce((sum, line) => sum + line.unreported, 0);
+  const unreported = node.counts.perInstance.reduce((sum, line) => sum + line.unreported, 0);
   return (
-    <Part
-      title={words.numbers}
-      beside={
-        takesKanban(service) && (
-          <a className="link" href={toQueue(service.name)}>
-            {words.queue.show}
+    <PanelSection
+      title={words.metricsTitle}
+      aside={
+        hasInputQueue(service) && (
+          <a className="link" href={queueUrl(service.name)}>
+            {words.queue.showQueue}
           </a>
         )
       }
@@ -161,33 +161,33 @@ function Numbers({ node, service }: { node: LiveNode; service: Service }) {
         {unreported > 0 && <Fact name={words.unreported} value={count(unreported)} />}
         {node.counts.finished > 0 && <Fact name={words.finished} value={rate(node.counts.outRate)} />}
         <Fact name={words.waiting} value={waitingText(node, words)} />
-        {handled.length > 0 && <Fact name={words.lastKanban} value={when(Math.max(...handled))} />}
+        {activityTimes.length > 0 && <Fact name={words.lastKanban} value={eventTime(Math.max(...activityTimes))} />}
         {restarts > 0 && <Fact name={words.restarts} value={count(restarts)} />}
-        {node.progress && <Fact name={words.state.running} value={visible(node.progress)} />}
+        {node.progress && <Fact name={words.state.running} value={escapeHidden(node.progress)} />}
       </dl>
-    </Part>
+    </PanelSection>
   );
 }
 
-function Instances({ service, live, node }: { service: Service; live: Live; node: LiveNode }) {
+function Instances({ service, live, node }: { service: Service; live: LiveState; node: LiveNode }) {
   const words = useWords();
   return (
     <table className="instances">
       <tbody>
         {service.instances.map((instance) => {
-          const state = stateOf(service, instance, live.facts.troubles);
-          const line = node.counts.lines.find(({ number }) => number === instance.number);
+          const state = stateOfInstance(service, instance, live.facts.troubles);
+          const counters = node.counts.perInstance.find(({ number }) => number === instance.number);
           return (
-            <tr key={`${instance.number}.${instance.copy}`} className={inTrouble(state.kind) ? state.kind : undefined}>
+            <tr key={`${instance.number}.${instance.copy}`} className={isInTrouble(state.kind) ? state.kind : undefined}>
               <th scope="row">
                 {words.instance(instance.number)}
                 {instance.copy > 1 && `.${instance.copy}`}
               </th>
               <td>
-                <Icon mark={state.kind} />
+                <Icon icon={state.kind} />
                 {stateText(state, live.at, words)}
               </td>
-              <td>{words.format.rate(line?.inRate ?? 0)}</td>
+              <td>{words.format.rate(counters?.inRate ?? 0)}</td>
             </tr>
           );
         })}
@@ -197,57 +197,57 @@ function Instances({ service, live, node }: { service: Service; live: Live; node
 }
 
 /** Lists the incoming and outgoing edges of a service. */
-function Edges({ graph, live, id }: { graph: Graph; live: Live; id: string }) {
+function Edges({ graph, live, id }: { graph: Graph; live: LiveState; id: string }) {
   const words = useWords();
-  const list = (edges: readonly GraphEdge[], title: string, end: (edge: GraphEdge) => string) =>
+  const renderEdges = (edges: readonly GraphEdge[], title: string, labelOf: (edge: GraphEdge) => string) =>
     edges.length > 0 && (
-      <Part title={title}>
+      <PanelSection title={title}>
         <ul className="ways">
           {edges.map((edge) => (
             <li key={edge.id}>
-              <a className="link" href={toEdge(edge.from, edge.to)}>
-                {end(edge)}
+              <a className="link" href={edgeUrl(edge.from, edge.to)}>
+                {labelOf(edge)}
               </a>
               <span className="quiet">{words.format.rate(live.edges.get(edgeId(edge.from, edge.to))?.rate ?? 0)}</span>
             </li>
           ))}
         </ul>
-      </Part>
+      </PanelSection>
     );
   return (
     <>
-      {list(graph.edges.filter(({ to }) => to === id), words.comesFrom, ({ from }) => from)}
-      {list(graph.edges.filter(({ from }) => from === id), words.handsTo, ({ to }) => to)}
+      {renderEdges(graph.edges.filter(({ to }) => to === id), words.receivesFrom, ({ from }) => from)}
+      {renderEdges(graph.edges.filter(({ from }) => from === id), words.sendsTo, ({ to }) => to)}
     </>
   );
 }
 
-const FILE_POLL_MS = 10_000;
+const FILE_POLL_INTERVAL_MS = 10_000;
 
 /** Shows a service's definition in services.yml. */
-export function Definition({ id }: { id: string }) {
+export function DefinitionSection({ id }: { id: string }) {
   const words = useWords();
-  const { value, failure } = usePolled("file", calls.file, FILE_POLL_MS);
+  const { value, failure } = usePolled("file", api.fetchServicesYml, FILE_POLL_INTERVAL_MS);
   if (value === undefined) return failure ? <p className="quiet">{failure}</p> : null;
-  const part = definitionOf(value, id);
+  const definition = definitionOf(value, id);
   return (
-    <Part
+    <PanelSection
       title="services.yml"
-      beside={
-        part && (
-          <a className="link" href={toFile(id)}>
-            {words.line(part.line)}
+      aside={
+        definition && (
+          <a className="link" href={fileUrl(id)}>
+            {words.line(definition.line)}
           </a>
         )
       }
     >
-      {part ? (
+      {definition ? (
         <pre className="text" tabIndex={0} role="region" aria-label="services.yml">
-          {part.text}
+          {definition.text}
         </pre>
       ) : (
         <p className="quiet">{words.notInFile}</p>
       )}
-    </Part>
+    </PanelSection>
   );
 }

@@ -1,26 +1,26 @@
 import { useState } from "react";
-import * as calls from "../api/disk";
+import * as api from "../api/disk";
 import type { PlanLine } from "../api/disk";
-import { visible } from "../model/readable";
+import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { deviceNow } from "../words/plantTime";
 import { ConfirmButton } from "./ConfirmButton";
 import { usePolled } from "./usePolled";
 
 /** Planning scans all files, so the interval is long. A recent plan is also reused when the user returns to the tab. */
-const POLL_MS = 10 * 60_000;
+const POLL_INTERVAL_MS = 10 * 60_000;
 
 /** A sweep plan and the time at which it was computed. */
 interface TimedPlan {
-  plan: calls.SweepPlan;
+  plan: api.SweepPlan;
   at: number;
 }
 
-const loadPlan = async (): Promise<TimedPlan> => ({ plan: await calls.plan(), at: deviceNow() });
+const loadPlan = async (): Promise<TimedPlan> => ({ plan: await api.fetchSweepPlan(), at: deviceNow() });
 
 interface SweepPlanProps {
   /** Changing this value recomputes the plan. */
-  reloads: number;
+  reloadCount: number;
   canEdit: boolean;
   reload: () => void;
 }
@@ -28,68 +28,68 @@ interface SweepPlanProps {
 const sumOf = (lines: readonly PlanLine[], field: "files" | "bytes") => lines.reduce((sum, line) => sum + line[field], 0);
 
 /** Shows which files the data-sweeper would delete now and which it would keep. `canEdit` is whether the user may make changes. */
-export function SweepPlan({ reloads, canEdit, reload }: SweepPlanProps) {
+export function SweepPlan({ reloadCount, canEdit, reload }: SweepPlanProps) {
   const words = useWords();
   const { count, bytes } = words.format;
   const [notice, setNotice] = useState("");
-  const { value: polled, failure } = usePolled<TimedPlan>(`plan ${reloads}`, async (before) => (before && deviceNow() - before.at < POLL_MS / 2 ? before : loadPlan()), POLL_MS);
+  const { value: polledPlan, failure } = usePolled<TimedPlan>(`plan ${reloadCount}`, async (previous) => (previous && deviceNow() - previous.at < POLL_INTERVAL_MS / 2 ? previous : loadPlan()), POLL_INTERVAL_MS);
   // The plan is reloaded before a deletion, so that the confirmation shows current figures. The reloaded plan is valid only while its
   // `reloadCount` is the current one.
-  const [newest, setNewest] = useState<(TimedPlan & { round: number }) | null>(null);
-  const shown = newest?.round === reloads && newest.at > (polled?.at ?? 0) ? newest : polled;
-  const value = shown?.plan;
+  const [refreshedPlan, setRefreshedPlan] = useState<(TimedPlan & { reloadCount: number }) | null>(null);
+  const shownPlan = refreshedPlan?.reloadCount === reloadCount && refreshedPlan.at > (polledPlan?.at ?? 0) ? refreshedPlan : polledPlan;
+  const plan = shownPlan?.plan;
   // `goes` means that the sweep would delete the line's files.
-  const toDelete = value?.files.filter((line) => line.goes) ?? [];
-  const toKeep = value?.files.filter((line) => !line.goes) ?? [];
+  const toDelete = plan?.files.filter((line) => line.goes) ?? [];
+  const toKeep = plan?.files.filter((line) => !line.goes) ?? [];
   const refreshPlan = async () => {
-    setNotice(words.disk.allFiles);
+    setNotice(words.disk.scanning);
     try {
-      setNewest({ ...(await loadPlan()), round: reloads });
+      setRefreshedPlan({ ...(await loadPlan()), reloadCount });
     } finally {
       setNotice("");
     }
   };
   const sweep = async () => {
-    const swept = await calls.sweepNow();
-    setNotice(words.disk.swept(words.disk.files(count(swept.files)), bytes(swept.bytes)));
+    const result = await api.sweepNow();
+    setNotice(words.disk.deleted(words.disk.files(count(result.files)), bytes(result.bytes)));
   };
-  const placeholder = failure ? <p className="bad">{failure}</p> : <p className="quiet">{words.disk.allFiles}</p>;
+  const placeholder = failure ? <p className="bad">{failure}</p> : <p className="quiet">{words.disk.scanning}</p>;
   return (
     <>
-      <section aria-label={words.disk.goes}>
+      <section aria-label={words.disk.toDeleteTitle}>
         <div className="head">
           <div>
-            <h2>{words.disk.goes}</h2>
+            <h2>{words.disk.toDeleteTitle}</h2>
             <p className="quiet">
-              {words.disk.goesMeans} {shown && words.disk.plannedAt(words.format.when(shown.at))}
+              {words.disk.toDeleteHelp} {shownPlan && words.disk.plannedAt(words.format.eventTime(shownPlan.at))}
             </p>
           </div>
           {canEdit && toDelete.length > 0 && (
             <ConfirmButton
               prepare={refreshPlan}
               call={sweep}
-              done={reload}
-              question={words.disk.sweepAsks(words.disk.files(count(sumOf(toDelete, "files"))), bytes(sumOf(toDelete, "bytes")))}
+              onDone={reload}
+              question={words.disk.confirmDelete(words.disk.files(count(sumOf(toDelete, "files"))), bytes(sumOf(toDelete, "bytes")))}
               cancelLabel={words.disk.cancel}
             >
-              {words.disk.sweep}
+              {words.disk.deleteNow}
             </ConfirmButton>
           )}
         </div>
         <p role="status">{notice}</p>
-        {value?.faults.map((fault) => (
+        {plan?.faults.map((fault) => (
           <p key={fault} className="bad">
             {fault}
           </p>
         ))}
-        {value?.note && <p className="note">{value.note}</p>}
-        {value ? <Lines lines={toDelete} none={words.disk.nothingGoes} /> : placeholder}
+        {plan?.note && <p className="note">{plan.note}</p>}
+        {plan ? <PlanLines lines={toDelete} emptyText={words.disk.nothingToDelete} /> : placeholder}
       </section>
-      {value && (
-        <section aria-label={words.disk.stays}>
-          <h2>{words.disk.stays}</h2>
-          <Lines lines={toKeep} none={words.disk.nothingStays} />
-          {value.troubles.map((trouble) => (
+      {plan && (
+        <section aria-label={words.disk.toKeepTitle}>
+          <h2>{words.disk.toKeepTitle}</h2>
+          <PlanLines lines={toKeep} emptyText={words.disk.nothingToKeep} />
+          {plan.troubles.map((trouble) => (
             <p key={trouble} className="bad">
               {trouble}
             </p>
@@ -100,10 +100,10 @@ export function SweepPlan({ reloads, canEdit, reload }: SweepPlanProps) {
   );
 }
 
-function Lines({ lines, none }: { lines: readonly PlanLine[]; none: string }) {
+function PlanLines({ lines, emptyText }: { lines: readonly PlanLine[]; emptyText: string }) {
   const words = useWords();
   const { count, bytes } = words.format;
-  if (lines.length === 0) return <p>{none}</p>;
+  if (lines.length === 0) return <p>{emptyText}</p>;
   return (
     <ul className="amounts">
       {lines.map(({ rule, reason, files, bytes: size, example }) => (
@@ -115,7 +115,7 @@ function Lines({ lines, none }: { lines: readonly PlanLine[]; none: string }) {
             {rule && <p className="quiet">{rule}</p>}
             {example && (
               <p className="quiet">
-                {words.disk.such} <code>{visible(example)}</code>
+                {words.disk.examplePrefix} <code>{escapeHidden(example)}</code>
               </p>
             )}
           </div>

@@ -1,10 +1,10 @@
 import { useState } from "react";
-import * as calls from "../api/devices";
+import * as api from "../api/devices";
 import type { Transfer } from "../api/devices";
 import { progressOf } from "../model/devices";
-import { visible } from "../model/readable";
+import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
-import { toFlow } from "./route";
+import { flowUrl } from "./route";
 import { ConfirmButton } from "./ConfirmButton";
 
 /** Number of transfers shown until the list is expanded. */
@@ -19,17 +19,17 @@ interface TransfersProps {
 /** Lists the kanban and files that are being transferred to or from a device. `canEdit` is whether the user may make changes. */
 export function Transfers({ device, transfers, canEdit }: TransfersProps) {
   const words = useWords();
-  const [all, setAll] = useState(false);
+  const [showsAll, setShowsAll] = useState(false);
   if (transfers.length === 0) return null;
   return (
     <>
       <ul className="transfers" aria-label={words.devices.transfers}>
-        {(all ? transfers : transfers.slice(0, VISIBLE_COUNT)).map((one) => (
-          <Row key={`${one.direction} ${one.kanban}`} device={device} transfer={one} canEdit={canEdit} />
+        {(showsAll ? transfers : transfers.slice(0, VISIBLE_COUNT)).map((transfer) => (
+          <Row key={`${transfer.direction} ${transfer.kanban}`} device={device} transfer={transfer} canEdit={canEdit} />
         ))}
       </ul>
-      {!all && transfers.length > VISIBLE_COUNT && (
-        <button className="link" onClick={() => setAll(true)}>
+      {!showsAll && transfers.length > VISIBLE_COUNT && (
+        <button className="link" onClick={() => setShowsAll(true)}>
           {words.devices.showAll(words.format.count(transfers.length))}
         </button>
       )}
@@ -39,14 +39,14 @@ export function Transfers({ device, transfers, canEdit }: TransfersProps) {
 
 function Row({ device, transfer, canEdit }: { device: string; transfer: Transfer; canEdit: boolean }) {
   const words = useWords();
-  const { bytes, count, span } = words.format;
-  const { kanban, flow, service, direction, files, rate, left, why } = transfer;
-  const name = (direction === "out" ? words.devices.to : words.devices.from)(service);
+  const { bytes, count, roughDuration } = words.format;
+  const { kanban, flow, service, direction, files, rate, left: secondsLeft, why: waitReason } = transfer;
+  const name = (direction === "out" ? words.devices.outgoingTo : words.devices.incomingFor)(service);
   return (
     <li>
       <span className="what">
         {flow ? (
-          <a className="link" href={toFlow(flow, kanban)}>
+          <a className="link" href={flowUrl(flow, kanban)}>
             {name}
           </a>
         ) : (
@@ -57,11 +57,11 @@ function Row({ device, transfer, canEdit }: { device: string; transfer: Transfer
       <progress value={progressOf(transfer)} aria-label={name} />
       <span className="amount">{words.devices.progress(bytes(transfer.done), bytes(transfer.bytes))}</span>
       <span className="quiet speed">
-        {visible(why) || [rate > 0 && words.devices.rate(bytes(rate)), left !== null && words.devices.left(span(left * 1_000))].filter(Boolean).join(", ")}
+        {escapeHidden(waitReason) || [rate > 0 && words.devices.rate(bytes(rate)), secondsLeft !== null && words.devices.timeLeft(roughDuration(secondsLeft * 1_000))].filter(Boolean).join(", ")}
       </span>
       {canEdit && direction === "out" && (
         <span className="act">
-          <ConfirmButton call={() => calls.cancel(device, kanban)} done={() => {}} question={words.devices.cancelAsks} cancelLabel={words.devices.goOn}>
+          <ConfirmButton call={() => api.cancelTransfer(device, kanban)} onDone={() => {}} question={words.devices.confirmCancel} cancelLabel={words.devices.keepTransfer}>
             {words.devices.cancel}
           </ConfirmButton>
         </span>

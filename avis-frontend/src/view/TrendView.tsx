@@ -1,11 +1,11 @@
 import { useEffect, useState, type ReactNode } from "react";
-import type { ResultPages } from "../api/results";
-import { HOUR, SPANS } from "../model/curve";
+import type { PageFetcher } from "../api/results";
+import { HOUR_MS, CHART_SPANS_MS } from "../model/curve";
 import { isDuring } from "../model/pastAlarms";
-import { visible } from "../model/readable";
-import { CSV_HEADER, csvPage, fieldOf, fieldsOf, zoomAndPan, rangeIn, timesFor, toTrend, type TimeRange, type TrendAddress } from "../model/trend";
+import { escapeHidden } from "../model/safeText";
+import { CSV_HEADER, csvPage, fieldOf, fieldsOf, zoomAndPan, timeRangeOf, toTimeParams, trendUrl, type TimeRange, type TrendParams } from "../model/trend";
 import { useWords } from "../words";
-import { plantIso, typedTime, zoneName } from "../words/plantTime";
+import { toPlantIso, parseLocalInput, zoneName } from "../words/plantTime";
 import { PastAlarms } from "./AlarmHistory";
 import { navigate } from "./route";
 import { SaveResults } from "./SaveResults";
@@ -17,10 +17,10 @@ import { usePastAlarms, useTrendLines, type LogCalls } from "./useLogParts";
 /** A gesture ends after this idle time. Each gesture adds one entry to the browser's history. */
 const GESTURE_END_MS = 300;
 /** After this time without a response, the trend is shown as stalled instead of live. */
-const STALE_MS = 20_000;
+const STALE_AFTER_MS = 20_000;
 
 interface TrendViewProps {
-  address: TrendAddress;
+  params: TrendParams;
   calls: LogCalls;
   /** The current time on the device's clock. */
   now: number;
@@ -32,39 +32,39 @@ interface TrendViewProps {
  * Charts up to four tags (measured fields) of a machine on one time axis, with its alarms. All state is in the URL (`params`), so that
  * users can share the view. A `to` of 0 means live mode, in which the chart follows the present.
  */
-export default function TrendView({ address, calls, now, children }: TrendViewProps) {
+export default function TrendView({ params, calls, now, children }: TrendViewProps) {
   const { trend: texts, screen, format } = useWords();
-  const { service, by, thing, field, to = 0 } = address;
-  const fields = fieldsOf(address);
-  const url = toTrend(address);
+  const { service, by, thing, field, to = 0 } = params;
+  const fields = fieldsOf(params);
+  const url = trendUrl(params);
   // The range during a zoom gesture, before it is written to the URL.
-  const [gesture, setGesture] = useState<{ on: string; times: TrendAddress } | null>(null);
-  if (gesture && gesture.on !== url) setGesture(null);
-  const range = rangeIn(gesture?.times ?? address, now);
+  const [gesture, setGesture] = useState<{ startUrl: string; params: TrendParams } | null>(null);
+  if (gesture && gesture.startUrl !== url) setGesture(null);
+  const range = timeRangeOf(gesture?.params ?? params, now);
   const span = range.to - range.from;
-  const show = (times: TimeRange) => navigate(toTrend({ ...address, ...timesFor(times, now) }));
+  const showRange = (newRange: TimeRange) => navigate(trendUrl({ ...params, ...toTimeParams(newRange, now) }));
   // Zooming at the present keeps the newest values in view.
-  const zoom: ZoomHandler = (factor, place) => setGesture((last) => ({ on: url, times: { ...address, ...timesFor(zoomAndPan(rangeIn(last?.times ?? address, now), factor, to ? place : 1), now) } }));
+  const zoom: ZoomHandler = (factor, position) => setGesture((previous) => ({ startUrl: url, params: { ...params, ...toTimeParams(zoomAndPan(timeRangeOf(previous?.params ?? params, now), factor, to ? position : 1), now) } }));
   useEffect(() => {
-    const timer = gesture ? window.setTimeout(() => navigate(toTrend(gesture.times)), GESTURE_END_MS) : 0;
+    const timer = gesture ? window.setTimeout(() => navigate(trendUrl(gesture.params)), GESTURE_END_MS) : 0;
     return () => window.clearTimeout(timer);
   }, [gesture]);
   // The link of a recent alarm has an end time in the future. Switch to live mode, or the chart would stop at that time.
-  const liveUrl = to > now && toTrend({ ...address, ...timesFor(range, now) });
+  const liveUrl = to > now && trendUrl({ ...params, ...toTimeParams(range, now) });
   useEffect(() => void (liveUrl && location.replace(liveUrl)), [liveUrl]);
 
-  const { value, failure, current } = useTrendLines(address, calls);
-  const lines = (value?.lines ?? []).filter((line, place) => line.field === fields[place]);
-  const [first] = lines;
+  const { value, failure, isCurrent } = useTrendLines(params, calls);
+  const lines = (value?.lines ?? []).filter((line, index) => line.field === fields[index]);
+  const [firstLine] = lines;
   // The fraction of the range that has not been loaded yet.
-  const missingShare = current && first ? Math.max(0, ...lines.map(({ read }) => read.from - range.from)) / span : 1;
-  const busy = !current || !value || (!value.complete && missingShare > 0);
+  const missingFraction = isCurrent && firstLine ? Math.max(0, ...lines.map(({ loadedRange }) => loadedRange.from - range.from)) / span : 1;
+  const isLoading = !isCurrent || !value || (!value.complete && missingFraction > 0);
   const history = usePastAlarms(calls, thing, range.from, undefined, url);
   const alarms = history.alarms.filter((alarm) => isDuring(alarm, range));
-  const stale = first && !busy && (failure !== undefined || now - first.read.to > STALE_MS);
+  const isStalled = firstLine && !isLoading && (failure !== undefined || now - firstLine.loadedRange.to > STALE_AFTER_MS);
 
   // Fetches one page of the CSV export. The cursor `next` is the time back to which the previous page reached.
-  const pages: ResultPages = async (next) => {
+  const fetchCsvPage: PageFetcher = async (next) => {
     const end = Number(next ?? range.to);
     const parts = [];
     for (const name of fields) parts.push({ ...(await calls.trend({ service, by, thing, field: name, from: range.from, to: end, exact: true, step: 1 })), field: name });
@@ -72,48 +72,48 @@ export default function TrendView({ address, calls, now, children }: TrendViewPr
     return { rows, next: reached > range.from ? String(reached) : null };
   };
   const moveButton = (name: "earlier" | "later" | "zoomIn" | "zoomOut", sign: string, factor: number, shift: number) => (
-    <button type="button" aria-label={texts[name]} title={texts[name]} onClick={() => show(zoomAndPan(range, factor, to ? 0.5 : 1, shift))}>{sign}</button>
+    <button type="button" aria-label={texts[name]} title={texts[name]} onClick={() => showRange(zoomAndPan(range, factor, to ? 0.5 : 1, shift))}>{sign}</button>
   );
   return (
-    <section className="trend" aria-busy={busy}>
+    <section className="trend" aria-busy={isLoading}>
       <div className="moves">
         {children}
         <p className="presets">
-          {[HOUR / 4, ...SPANS].map((one, place) => (
-            <button key={one} type="button" aria-pressed={one === span} onClick={() => show({ from: range.to - one, to: range.to })}>{texts.presets[place]}</button>
+          {[HOUR_MS / 4, ...CHART_SPANS_MS].map((presetSpan, index) => (
+            <button key={presetSpan} type="button" aria-pressed={presetSpan === span} onClick={() => showRange({ from: range.to - presetSpan, to: range.to })}>{texts.presets[index]}</button>
           ))}
         </p>
         <div className="times">
           {moveButton("earlier", "‹", 1, -0.5)}
-          <RangePicker key={url} range={range} show={(typed) => show({ ...typed, to: Math.min(typed.to, now) })} now={now} />
+          <RangePicker key={url} range={range} onSubmit={(typedRange) => showRange({ ...typedRange, to: Math.min(typedRange.to, now) })} now={now} />
           {moveButton("later", "›", 1, 0.5)}
         </div>
         {moveButton("zoomOut", "−", 2, 0)}
         {moveButton("zoomIn", "+", 0.5, 0)}
-        <button type="button" disabled={!to} onClick={() => show({ from: now - span, to: now })}>{texts.goLive}</button>
+        <button type="button" disabled={!to} onClick={() => showRange({ from: now - span, to: now })}>{texts.goLive}</button>
       </div>
       <div className="chart-sheet">
         <h2>
-          {visible(`${thing || service}, ${field}`)}{" "}
-          <small className={stale && !to ? "bad" : "quiet"}>{texts.inZone(to ? texts.past : stale ? texts.stalled(format.when(first.read.to)) : screen.live(format.seconds(now)), zoneName())}</small>
+          {escapeHidden(`${thing || service}, ${field}`)}{" "}
+          <small className={isStalled && !to ? "bad" : "quiet"}>{texts.inZone(to ? texts.historyMode : isStalled ? texts.stalled(format.eventTime(firstLine.loadedRange.to)) : screen.live(format.timeOfDay(now)), zoneName())}</small>
         </h2>
-        {busy && <progress aria-label={texts.reading} value={1 - missingShare} />}
+        {isLoading && <progress aria-label={texts.loadingLog} value={1 - missingFraction} />}
         {failure && <p className="bad" role="alert">{failure}</p>}
         <TrendChart
           lines={lines}
           range={range}
           alarms={alarms.filter(({ trend }) => trend?.service === service && fields.map(fieldOf).includes(fieldOf(trend.field)))}
-          busy={busy}
-          zoom={zoom}
-          select={(start, end) => show({ from: range.from + start * span, to: range.from + end * span })}
+          isLoading={isLoading}
+          onZoom={zoom}
+          onSelect={(start, end) => showRange({ from: range.from + start * span, to: range.from + end * span })}
         />
-        <TrendLegend address={address} lines={lines} range={range} calls={calls} now={now}>
-          {first && <span className="quiet">{texts.reach(format.moment(first.oldest))}</span>}
-          <SaveResults pages={pages} name={`${thing || service} ${field}.csv`} label={screen.download} header={CSV_HEADER} />
+        <TrendLegend params={params} lines={lines} range={range} calls={calls} now={now}>
+          {firstLine && <span className="quiet">{texts.logReachesBack(format.dateTime(firstLine.oldest))}</span>}
+          <SaveResults fetchPage={fetchCsvPage} fileName={`${thing || service} ${field}.csv`} label={screen.download} header={CSV_HEADER} />
         </TrendLegend>
       </div>
       <div className="chart-sheet">
-        <h2>{texts.alarmsNow}</h2>
+        <h2>{texts.alarmsInRange}</h2>
         <PastAlarms {...history} alarms={alarms} reached={(history.reached ?? 0) > range.from ? history.reached : undefined} now={now} />
       </div>
     </section>
@@ -121,26 +121,26 @@ export default function TrendView({ address, calls, now, children }: TrendViewPr
 }
 
 /** Shows the range, and opens a form to type another one. */
-function RangePicker({ range, show, now }: { range: TimeRange; show: (range: TimeRange) => void; now: number }) {
+function RangePicker({ range, onSubmit, now }: { range: TimeRange; onSubmit: (range: TimeRange) => void; now: number }) {
   const { trend: texts, screen, format } = useWords();
-  const [typed, setTyped] = useState<Record<keyof TimeRange, string> | null>(null);
-  const local = (at: number) => plantIso(at).slice(0, 16);
+  const [input, setInput] = useState<Record<keyof TimeRange, string> | null>(null);
+  const toInputValue = (at: number) => toPlantIso(at).slice(0, 16);
   // The argument `true` marks the end of a range, which takes the later instant in a repeated hour.
-  const [from, to] = [typedTime(typed?.from ?? ""), typedTime(typed?.to ?? "", true)];
+  const [from, to] = [parseLocalInput(input?.from ?? ""), parseLocalInput(input?.to ?? "", true)];
   const submit = () => {
-    setTyped(null);
-    show({ from, to });
+    setInput(null);
+    onSubmit({ from, to });
   };
   return (
     <>
-      <button type="button" className="range" aria-expanded={typed !== null} onClick={() => setTyped(typed ? null : { from: local(range.from), to: local(range.to) })}>
-        {screen.range(format.moment(range.from), format.moment(range.to))}
+      <button type="button" className="range" aria-expanded={input !== null} onClick={() => setInput(input ? null : { from: toInputValue(range.from), to: toInputValue(range.to) })}>
+        {screen.range(format.dateTime(range.from), format.dateTime(range.to))}
       </button>
-      {typed && (
+      {input && (
         <form action={submit}>
           {(["from", "to"] as const).map((end) => (
             <label key={end}>
-              {texts[end]} <input type="datetime-local" required value={typed[end]} onChange={({ target }) => setTyped({ ...typed, [end]: target.value })} />
+              {texts[end]} <input type="datetime-local" required value={input[end]} onChange={({ target }) => setInput({ ...input, [end]: target.value })} />
             </label>
           ))}
           {from < Math.min(to, now) ? <button>{texts.show}</button> : <span className="bad">{texts.wrongRange}</span>}

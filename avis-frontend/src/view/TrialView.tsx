@@ -1,36 +1,36 @@
 import { useEffect, useRef } from "react";
 import type { Difference } from "../api/file";
 import type { TrialRequest } from "../api/trial";
-import { readable } from "../model/readable";
-import { commandOf, firstDegraded, hasEnded, resultOf, triableDevices, untriedPrograms, type Trial } from "../model/trial";
+import { toPlainText } from "../model/safeText";
+import { commandOf, firstDegraded, hasEnded, resultOf, affectedDevices, untriedPrograms, type Trial } from "../model/trial";
 import { useWords } from "../words";
 import { ChangeList } from "./ChangeList";
-import { Commands } from "./Commands";
+import { TextWithCode } from "./TextWithCode";
 import { TrialFindings } from "./TrialFindings";
 
-const SPANS = ["1h", "24h", "7d"] as const;
+const LOG_RANGES = ["1h", "24h", "7d"] as const;
 
 interface TrialViewProps {
   trial: Trial;
   difference: Difference;
   /** Starts another dry run. */
-  rerun: (request: TrialRequest) => void;
-  back: () => void;
+  onRerun: (request: TrialRequest) => void;
+  onBack: () => void;
   /** Applies the change. Null while the file can't be applied. */
-  apply: (() => void) | null;
+  onApply: (() => void) | null;
 }
 
 /** Shows a dry run: what a change would have done with previously recorded kanban. */
-export function TrialView({ trial, difference, rerun, back, apply }: TrialViewProps) {
+export function TrialView({ trial, difference, onRerun, onBack, onApply }: TrialViewProps) {
   const { trial: words, format, cycle, file } = useWords();
   const { request, event } = trial;
   const result = resultOf(trial);
   // The first service that would produce more dead letters with the change, if any.
-  const degraded = result && firstDegraded(result);
+  const degradedService = result && firstDegraded(result);
   // The changed programs that did not run. They run only on request, because their side effects are real.
   const programs = result ? untriedPrograms(result) : [];
   // The devices that the change affects. An empty name is this device.
-  const devices = triableDevices(difference);
+  const devices = affectedDevices(difference);
   const backButton = useRef<HTMLButtonElement>(null);
   // Move the focus here, because the previously focused button is now hidden.
   useEffect(() => backButton.current?.focus(), []);
@@ -39,19 +39,19 @@ export function TrialView({ trial, difference, rerun, back, apply }: TrialViewPr
       <section aria-label={words.title}>
         <div className="trial-span">
           <label>
-            {words.span}
-            <select value={request.since} onChange={({ target }) => rerun({ ...request, since: target.value })}>
-              {SPANS.map((span) => (
+            {words.rangeLabel}
+            <select value={request.since} onChange={({ target }) => onRerun({ ...request, since: target.value })}>
+              {LOG_RANGES.map((span) => (
                 <option key={span} value={span}>
-                  {words.spans[span]}
+                  {words.ranges[span]}
                 </option>
               ))}
             </select>
           </label>
           {devices.some(Boolean) && (
             <label>
-              {words.logOf}
-              <select value={request.device} onChange={({ target }) => rerun({ ...request, device: target.value, run: [] })}>
+              {words.deviceLabel}
+              <select value={request.device} onChange={({ target }) => onRerun({ ...request, device: target.value, run: [] })}>
                 {devices.map((device) => (
                   <option key={device} value={device}>
                     {device || words.thisDevice}
@@ -64,31 +64,31 @@ export function TrialView({ trial, difference, rerun, back, apply }: TrialViewPr
         {!hasEnded(trial) && (
           <div>
             <progress aria-label={words.running} max={100} {...(event && "percent" in event && { value: event.percent })} />
-            <p className="quiet">{event && "kanban" in event ? words.soFar(format.count(event.kanban)) : words.starts}</p>
+            <p className="quiet">{event && "kanban" in event ? words.progress(format.count(event.kanban)) : words.starting}</p>
           </div>
         )}
         {event && "failure" in event && (
           <pre className="said" role="alert">
-            {event.failure.split("\n").map(readable).join("\n")}
+            {event.failure.split("\n").map(toPlainText).join("\n")}
           </pre>
         )}
         {result && <TrialFindings result={result} />}
       </section>
       <aside>
         <section>
-          <h2>{words.theChange}</h2>
-          {degraded && <p className="why">{words.lookFirst(degraded.name)}</p>}
+          <h2>{words.changeTitle}</h2>
+          {degradedService && <p className="why">{words.degradedWarning(degradedService.name)}</p>}
           <p className="act">
-            {result && !degraded && apply && (
-              <button type="button" onClick={apply}>
+            {result && !degradedService && onApply && (
+              <button type="button" onClick={onApply}>
                 {file.apply}
               </button>
             )}
-            <button type="button" ref={backButton} className={degraded ? undefined : "plain"} onClick={back}>
+            <button type="button" ref={backButton} className={degradedService ? undefined : "plain"} onClick={onBack}>
               {hasEnded(trial) ? words.back : words.cancel}
             </button>
-            {degraded && apply && (
-              <button type="button" className="plain" onClick={apply}>
+            {degradedService && onApply && (
+              <button type="button" className="plain" onClick={onApply}>
                 {words.applyAnyway}
               </button>
             )}
@@ -97,10 +97,10 @@ export function TrialView({ trial, difference, rerun, back, apply }: TrialViewPr
         {programs.length > 0 && (
           <section>
             <p>
-              <Commands text={words.programsWait(programs.join(", "))} />
+              <TextWithCode text={words.programsNotRun(programs.join(", "))} />
             </p>
             <p className="act">
-              <button type="button" className="plain" onClick={() => rerun({ ...request, run: [...request.run, ...programs] })}>
+              <button type="button" className="plain" onClick={() => onRerun({ ...request, run: [...request.run, ...programs] })}>
                 {words.runPrograms}
               </button>
             </p>
@@ -111,7 +111,7 @@ export function TrialView({ trial, difference, rerun, back, apply }: TrialViewPr
           <h3>{cycle.inTerminal}</h3>
           <code>{commandOf(request)}</code>
           <p className="quiet">
-            <Commands text={words.saveAsTest} />
+            <TextWithCode text={words.saveAsTest} />
           </p>
         </section>
       </aside>

@@ -2,20 +2,20 @@ import { lazy, Suspense, useState, type ComponentType } from "react";
 import { persistDrafts } from "../api/drafts";
 import { useWords } from "../words";
 
-type Load<P> = () => Promise<{ default: ComponentType<P> }>;
+type ComponentLoader<P> = () => Promise<{ default: ComponentType<P> }>;
 
-const lazyOr = <P,>(load: Load<P>, fallback: ComponentType<P>) => lazy(() => load().catch(() => ({ default: fallback })));
+const lazyWithFallback = <P,>(load: ComponentLoader<P>, fallback: ComponentType<P>) => lazy(() => load().catch(() => ({ default: fallback })));
 
 /**
  * Wraps a lazily loaded component. A failed import is retried immediately and on every mount, in case the connection is back. If that fails
  * too, a reload is offered, because an updated AION no longer serves the old bundle.
  */
-export function lazyComponent<P extends object>(load: Load<P>) {
-  return lazyOr(load, function Again(props: P) {
-    const [Part] = useState(() => lazyOr<P>(load, NotLoaded));
+export function lazyComponent<P extends object>(load: ComponentLoader<P>) {
+  return lazyWithFallback(load, function RetryLoad(props: P) {
+    const [Component] = useState(() => lazyWithFallback<P>(load, LoadFailure));
     return (
       <Suspense fallback={<main />}>
-        <Part {...props} />
+        <Component {...props} />
       </Suspense>
     );
   });
@@ -26,14 +26,14 @@ function reload() {
   location.reload();
 }
 
-function NotLoaded() {
+function LoadFailure() {
   const words = useWords();
   return (
     <main>
       <p role="alert">{words.notLoaded}</p>
       <p>
         <button type="button" onClick={reload}>
-          {words.loadAgain}
+          {words.reloadPage}
         </button>
       </p>
     </main>

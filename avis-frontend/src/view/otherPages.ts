@@ -1,2 +1,2 @@
 /** Imports the separate bundle that contains every page except the pipeline. */
-export const otherPages = () => import("./OtherPage");
+export const importOtherPages = () => import("./OtherPage");

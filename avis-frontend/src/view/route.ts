@@ -1,7 +1,7 @@
 import type { MachineName } from "@aion/page";
 import { useSyncExternalStore } from "react";
-import { isEmptySearch, lineSearchOf, queryOf, searchOf, type LineSearch, type Search } from "../model/search";
-import { parseTrendAddress, type TrendAddress } from "../model/trend";
+import { isEmptySearch, parseLineSearch, toSearchQuery, parseKanbanSearch, type LineSearch, type KanbanSearch } from "../model/search";
+import { parseTrendParams, type TrendParams } from "../model/trend";
 
 /** The page that the URL fragment selects. Keeping it in the URL makes every page linkable and supports the browser's back button. */
 export type Route =
@@ -11,7 +11,7 @@ export type Route =
   | { page: "alarms" }
   | { page: "alarm-history"; thing: string }
   | { page: "machine"; machine: MachineName }
-  | { page: "trend"; address: TrendAddress }
+  | { page: "trend"; params: TrendParams }
   /** The queue of a microservice. */
   | { page: "queue"; service: string }
   /** The cycle timing of a microservice. */
@@ -20,7 +20,7 @@ export type Route =
   /** The workers of a master, and the latest rollout to them. */
   | { page: "fleet" }
   | { page: "rollout" }
-  | { page: "kanban"; search: Search }
+  | { page: "kanban"; search: KanbanSearch }
   /** A flow, which is a chain of kanban. `kanban` is the id of the selected kanban. */
   | { page: "flow"; flow: string; kanban: string | null }
   | { page: "send"; service: string | null }
@@ -35,52 +35,52 @@ export type Route =
   | { page: "disk" }
   | { page: "health" }
   /** The services.yml editor. `serviceName` is the microservice to edit, and `revision` is an earlier revision to view. */
-  | { page: "file"; part: string | null; revision: string | null };
+  | { page: "file"; serviceName: string | null; revision: string | null };
 
 const encode = encodeURIComponent;
-const withQuery = (address: string, search: Parameters<typeof queryOf>[0]) => {
-  const query = queryOf(search);
-  return query ? `${address}?${query}` : address;
+const withQuery = (url: string, search: Parameters<typeof toSearchQuery>[0]) => {
+  const query = toSearchQuery(search);
+  return query ? `${url}?${query}` : url;
 };
-export const toPipeline = "#";
-export const toParked = "#parked";
-export const toAlarms = "#alarms";
-export const toQueue = (service: string) => `#queue/${encode(service)}`;
-export const toCycle = (service: string) => `#cycle/${encode(service)}`;
-export const toHistory = "#history";
-export const toFleet = "#fleet";
-export const toRollout = "#rollout";
+export const PIPELINE_URL = "#";
+export const PARKED_URL = "#parked";
+export const ALARMS_URL = "#alarms";
+export const queueUrl = (service: string) => `#queue/${encode(service)}`;
+export const cycleUrl = (service: string) => `#cycle/${encode(service)}`;
+export const HISTORY_URL = "#history";
+export const FLEET_URL = "#fleet";
+export const ROLLOUT_URL = "#rollout";
 /** Returns the URL of a worker's page, served through the master. An empty name gives the master's own page, even from a worker's page. */
-export const toWorker = (name: string, page = toPipeline) => `./${name && `?worker=${encode(name)}`}${page}`;
-export const toKanban = "#kanban";
-export const toSearch = (search: Search) => withQuery(toKanban, search);
-export const toPicks = "#logs";
-export const toMuted = "#logs/muted";
-export const toRules = "#logs/rules";
-export const toPick = (id: string, muted = false) => `${muted ? toMuted : "#logs/pick"}/${encode(id)}`;
-export const toLogs = (search: Partial<LineSearch> = {}) => (isEmptySearch(search) ? "#logs/all" : withQuery("#logs", search));
+export const workerUrl = (name: string, page = PIPELINE_URL) => `./${name && `?worker=${encode(name)}`}${page}`;
+export const KANBAN_URL = "#kanban";
+export const kanbanSearchUrl = (search: KanbanSearch) => withQuery(KANBAN_URL, search);
+export const PICKS_URL = "#logs";
+export const MUTED_PICKS_URL = "#logs/muted";
+export const RULES_URL = "#logs/rules";
+export const pickUrl = (id: string, muted = false) => `${muted ? MUTED_PICKS_URL : "#logs/pick"}/${encode(id)}`;
+export const logsUrl = (search: Partial<LineSearch> = {}) => (isEmptySearch(search) ? "#logs/all" : withQuery("#logs", search));
 /** Returns the URL of a log line's context. `search` is the search that found the line. */
-export const toLine = (id: string, search: Partial<LineSearch>) => withQuery(`#logs/${encode(id)}`, search);
+export const lineUrl = (id: string, search: Partial<LineSearch>) => withQuery(`#logs/${encode(id)}`, search);
 /** Returns the URL of a log line's context when it is opened from a pick. */
-export const toPickedLine = (id: string, pick: string) => `#logs/${encode(id)}?pick=${encode(pick)}`;
-export const toFlow = (flow: string, kanban?: string) => `#flow/${encode(flow)}${kanban ? `/${encode(kanban)}` : ""}`;
-export const toSend = (service?: string) => `#send${service ? `/${encode(service)}` : ""}`;
-export const toDevices = "#devices";
-export const toHealth = "#health";
-export const toDisk = "#disk";
-export const toFile = (service?: string) => `#file${service ? `/${encode(service)}` : ""}`;
-export const toRevision = (id: string) => `#file//${encode(id)}`;
-export const toService = (id: string) => `#service/${encode(id)}`;
-export const toAlarmHistory = (thing = "") => `#alarm-history/${encode(thing)}`;
-export const toMachine = ({ service, thing, by }: MachineName) => `#machine/${encode(service)}/${encode(thing)}?${encode(by)}`;
-export const toEdge = (from: string, to: string) => `#edge/${encode(from)}/${encode(to)}`;
+export const pickedLineUrl = (id: string, pick: string) => `#logs/${encode(id)}?pick=${encode(pick)}`;
+export const flowUrl = (flow: string, kanban?: string) => `#flow/${encode(flow)}${kanban ? `/${encode(kanban)}` : ""}`;
+export const sendUrl = (service?: string) => `#send${service ? `/${encode(service)}` : ""}`;
+export const DEVICES_URL = "#devices";
+export const HEALTH_URL = "#health";
+export const DISK_URL = "#disk";
+export const fileUrl = (service?: string) => `#file${service ? `/${encode(service)}` : ""}`;
+export const revisionUrl = (id: string) => `#file//${encode(id)}`;
+export const serviceUrl = (id: string) => `#service/${encode(id)}`;
+export const alarmHistoryUrl = (thing = "") => `#alarm-history/${encode(thing)}`;
+export const machineUrl = ({ service, thing, by }: MachineName) => `#machine/${encode(service)}/${encode(thing)}?${encode(by)}`;
+export const edgeUrl = (from: string, to: string) => `#edge/${encode(from)}/${encode(to)}`;
 
 /** The DOM ids of a service's box, a pick's row and a log line. */
 export const boxId = (id: string) => `box-${id}`;
 export const rowId = (pick: string) => `pick-${pick}`;
 export const lineId = (id: string) => `line-${id}`;
 
-function decoded(text: string | undefined): string | null {
+function decodeOrNull(text: string | undefined): string | null {
   try {
     return text ? decodeURIComponent(text) : null;
   } catch {
@@ -88,22 +88,22 @@ function decoded(text: string | undefined): string | null {
   }
 }
 
-export function routeOf(hash: string): Route {
+export function parseRoute(hash: string): Route {
   const [path = "", query = ""] = hash.replace(/^#/, "").split(/\?(.*)/s);
   const [page, first, second] = path.split("/");
   if (page === "parked" || page === "alarms" || page === "history" || page === "fleet" || page === "rollout") return { page };
-  const address = parseTrendAddress(hash);
-  if (address) return { page: "trend", address };
-  if (page === "kanban") return { page, search: searchOf(query) };
-  const [id, subId] = [decoded(first), decoded(second)];
+  const params = parseTrendParams(hash);
+  if (params) return { page: "trend", params };
+  if (page === "kanban") return { page, search: parseKanbanSearch(query) };
+  const [id, subId] = [decodeOrNull(first), decodeOrNull(second)];
   if (page === "alarm-history") return { page, thing: id ?? "" };
-  if (page === "machine" && id) return { page, machine: { service: id, thing: subId ?? "", by: decoded(query) ?? "" } };
+  if (page === "machine" && id) return { page, machine: { service: id, thing: subId ?? "", by: decodeOrNull(query) ?? "" } };
   if (page === "logs") return logsRoute(id, subId, query);
   if (page === "flow" && id) return { page, flow: id, kanban: subId };
   if ((page === "queue" || page === "cycle") && id) return { page, service: id };
   if (page === "send") return { page, service: id };
   if (page === "devices" || page === "disk" || page === "health") return { page };
-  if (page === "file") return { page, part: id, revision: subId };
+  if (page === "file") return { page, serviceName: id, revision: subId };
   return {
     page: "pipeline",
     service: page === "service" ? id : null,
@@ -113,44 +113,44 @@ export function routeOf(hash: string): Route {
 
 /** Parses a route under `#logs`. Line ids are numeric, so they can't collide with the names of the subpages. */
 function logsRoute(id: string | null, subId: string | null, query: string): Route {
-  const search = lineSearchOf(query);
+  const search = parseLineSearch(query);
   if (id === "pick" || id === "muted") return { page: "picks", muted: id === "muted", pick: subId };
   if (id === "rules") return { page: "rules" };
   if (!id && isEmptySearch(search)) return { page: "picks", muted: false, pick: null };
   return { page: "logs", search, line: id === "all" ? null : id, pick: new URLSearchParams(query).get("pick") };
 }
 
-/** Returns the URL of the parent page, which the Esc key opens. `lastSearch` is the URL of the latest kanban search. */
-export function parentUrl(route: Route, lastSearch: string): string {
+/** Returns the URL of the parent page, which the Esc key opens. `lastSearchUrl` is the URL of the latest kanban search. */
+export function parentUrl(route: Route, lastSearchUrl: string): string {
   switch (route.page) {
     case "logs":
-      return route.pick ? toPick(route.pick) : route.line ? toLogs(route.search) : toPicks;
+      return route.pick ? pickUrl(route.pick) : route.line ? logsUrl(route.search) : PICKS_URL;
     case "picks":
-      return route.pick && route.muted ? toMuted : route.pick || route.muted ? toPicks : toPipeline;
+      return route.pick && route.muted ? MUTED_PICKS_URL : route.pick || route.muted ? PICKS_URL : PIPELINE_URL;
     case "queue":
     case "cycle":
-      return toService(route.service);
+      return serviceUrl(route.service);
     case "rollout":
-      return toFleet;
+      return FLEET_URL;
     case "rules":
-      return toPicks;
+      return PICKS_URL;
     case "file":
-      return route.revision ? toFile() : toPipeline;
+      return route.revision ? fileUrl() : PIPELINE_URL;
     case "flow":
     case "send":
-      return lastSearch;
+      return lastSearchUrl;
     default:
-      return toPipeline;
+      return PIPELINE_URL;
   }
 }
 
-export function navigate(address: string) {
-  location.assign(address);
+export function navigate(url: string) {
+  location.assign(url);
 }
 
-function onHash(listener: () => void) {
+function onHashChange(listener: () => void) {
   window.addEventListener("hashchange", listener);
   return () => window.removeEventListener("hashchange", listener);
 }
 
-export const useHash = () => useSyncExternalStore(onHash, () => location.hash);
+export const useHash = () => useSyncExternalStore(onHashChange, () => location.hash);

@@ -1,15 +1,15 @@
 import { createContext, useContext, useEffect, useState } from "react";
-import { gistOf, type StatusLine } from "../model/answer";
+import { announcementKeyOf, type Headline } from "../model/headline";
 
 /** Provides the setter for the current page's headline. It is called with null when the page unmounts. */
-export const HeadlineContext = createContext<(headline: StatusLine | null) => void>(() => {});
+export const HeadlineContext = createContext<(headline: Headline | null) => void>(() => {});
 
 /** Shows a page's own headline in place of the pipeline's. */
-export function useHeadline({ tone, strong, quiet, about, changing }: StatusLine) {
+export function useHeadline({ tone, title, detail, link, isVolatile }: Headline) {
   const setHeadline = useContext(HeadlineContext);
   // Of all link targets, only "parked" (the page for lost and failed kanban) is passed on.
-  const parked = about === "parked";
-  useEffect(() => setHeadline({ tone, strong, quiet, about: parked ? "parked" : null, changing }), [setHeadline, tone, strong, quiet, parked, changing]);
+  const linksToParked = link === "parked";
+  useEffect(() => setHeadline({ tone, title, detail, link: linksToParked ? "parked" : null, isVolatile }), [setHeadline, tone, title, detail, linksToParked, isVolatile]);
   useEffect(() => () => setHeadline(null), [setHeadline]);
 }
 
@@ -17,12 +17,12 @@ export function useHeadline({ tone, strong, quiet, about, changing }: StatusLine
 const ANNOUNCE_MS = 500;
 
 /** Returns the `aria-live` value for the headline, so that screen readers announce it only when more than its numbers change. */
-export function useAriaLive(headline: StatusLine): "polite" | "off" {
-  const gist = gistOf(headline);
-  const [announced, setAnnounced] = useState<string | null>(null);
+export function useAriaLive(headline: Headline): "polite" | "off" {
+  const key = announcementKeyOf(headline);
+  const [announcedKey, setAnnouncedKey] = useState<string | null>(null);
   useEffect(() => {
-    const timer = window.setTimeout(() => setAnnounced(gist), ANNOUNCE_MS);
+    const timer = window.setTimeout(() => setAnnouncedKey(key), ANNOUNCE_MS);
     return () => window.clearTimeout(timer);
-  }, [gist]);
-  return gist === announced ? "off" : "polite";
+  }, [key]);
+  return key === announcedKey ? "off" : "polite";
 }

@@ -1,11 +1,11 @@
 import { useCallback, useSyncExternalStore } from "react";
 
 /** The phone breakpoint. Must match the style sheets. */
-export const PHONE = "(max-width: 720px)";
+export const PHONE_QUERY = "(max-width: 720px)";
 
 /** Returns whether a media query currently matches. */
 export function useMedia(query: string): boolean {
-  const follow = useCallback(
+  const subscribe = useCallback(
     (listener: () => void) => {
       const list = matchMedia(query);
       list.addEventListener("change", listener);
@@ -13,5 +13,5 @@ export function useMedia(query: string): boolean {
     },
     [query],
   );
-  return useSyncExternalStore(follow, () => matchMedia(query).matches);
+  return useSyncExternalStore(subscribe, () => matchMedia(query).matches);
 }

@@ -1,66 +1,66 @@
 import { useCallback, useEffect, useRef, useState } from "react";
-import * as calls from "../api/calls";
+import * as api from "../api/calls";
 import type { LoggedKanban } from "../api/records";
 import { deviceNow } from "../words/plantTime";
 
-interface Results {
+interface SearchResults {
   /** Identifies the search. It changes with the query, and when the search is repeated. */
   key: string;
   kanban: readonly LoggedKanban[];
   /** The cursor for older results. It is empty before the first page, and null at the end. */
   next: string | null;
   /** The time back to which the log has been searched. */
-  reached: string | null;
+  searchedBackTo: string | null;
   /** The time of the oldest kanban in the log. */
   oldest?: string | null;
   /** The number of consecutive empty pages. */
-  vain: number;
+  emptyPageCount: number;
   busy: boolean;
   failure: string;
   /** When the first page arrived, by the device's clock. Null until then. */
-  heard: number | null;
+  receivedAt: number | null;
 }
 
-const PAGE = 50;
-const initialState = (key: string): Results => ({ key, kanban: [], next: "", reached: null, vain: 0, busy: true, failure: "", heard: null });
+const PAGE_SIZE = 50;
+const initialState = (key: string): SearchResults => ({ key, kanban: [], next: "", searchedBackTo: null, emptyPageCount: 0, busy: true, failure: "", receivedAt: null });
 
 /** Searches the kanban log page by page, newest first. */
 export function useSearch(query: string) {
-  const [round, setRound] = useState(0);
-  const key = `${round} ${query}`;
-  const [stored, store] = useState(() => initialState(key));
-  const results = stored.key === key ? stored : initialState(key);
-  const lastRequest = useRef("");
+  const [restartCount, setRestartCount] = useState(0);
+  const key = `${restartCount} ${query}`;
+  const [storedResults, setStoredResults] = useState(() => initialState(key));
+  const results = storedResults.key === key ? storedResults : initialState(key);
+  const lastRequestKey = useRef("");
 
   const loadPage = useCallback(
-    async (before: Results) => {
-      const call = `${before.key} ${before.next}`;
-      if (before.next === null || lastRequest.current === call) return;
-      lastRequest.current = call;
-      store({ ...before, busy: true, failure: "" });
-      const update = (next: Partial<Results>) => {
+    async (previous: SearchResults) => {
+      const requestKey = `${previous.key} ${previous.next}`;
+      if (previous.next === null || lastRequestKey.current === requestKey) return;
+      lastRequestKey.current = requestKey;
+      setStoredResults({ ...previous, busy: true, failure: "" });
+      const update = (changes: Partial<SearchResults>) => {
         // Ignore the response if another search has started in the meantime.
-        if (lastRequest.current === call) store({ ...before, busy: false, failure: "", ...next });
+        if (lastRequestKey.current === requestKey) setStoredResults({ ...previous, busy: false, failure: "", ...changes });
       };
       try {
-        const page = await calls.search([query, `limit=${PAGE}`, before.next && `next=${before.next}`].filter(Boolean).join("&"));
-        const known = new Set(before.kanban.map(({ id }) => id));
-        const fresh = page.kanban.filter(({ id }) => !known.has(id));
+        const page = await api.searchKanban([query, `limit=${PAGE_SIZE}`, previous.next && `next=${previous.next}`].filter(Boolean).join("&"));
+        const loadedIds = new Set(previous.kanban.map(({ id }) => id));
+        const newKanban = page.kanban.filter(({ id }) => !loadedIds.has(id));
         update({
-          kanban: [...before.kanban, ...fresh],
+          kanban: [...previous.kanban, ...newKanban],
           next: page.next,
-          reached: page.reached,
+          searchedBackTo: page.reached,
           oldest: page.oldest ?? null,
-          vain: fresh.length === 0 ? before.vain + 1 : 0,
-          heard: before.heard ?? deviceNow(),
+          emptyPageCount: newKanban.length === 0 ? previous.emptyPageCount + 1 : 0,
+          receivedAt: previous.receivedAt ?? deviceNow(),
         });
-      } catch (failure) {
-        update({ failure: calls.errorMessage(failure) });
-        lastRequest.current = "";
+      } catch (error) {
+        update({ failure: api.errorMessage(error) });
+        lastRequestKey.current = "";
       }
     },
     [query],
   );
   useEffect(() => void loadPage(initialState(key)), [loadPage, key]);
-  return { ...results, more: () => void loadPage(results), again: () => setRound((before) => before + 1) };
+  return { ...results, loadMore: () => void loadPage(results), restart: () => setRestartCount((previous) => previous + 1) };
 }

@@ -1,48 +1,48 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { errorMessage } from "../api/calls";
-import { storedFile, type StoredFile } from "../api/file";
+import { fetchStoredFile, type StoredFile } from "../api/file";
 import { useTabVisible } from "./useTabVisible";
 
 /** How often to check whether someone else has changed the file. */
-const POLL_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 
-interface Stored {
+interface StoredFileState {
   stored: StoredFile | null;
   /** The error message if the last request failed, otherwise empty. */
   failure: string;
   /** Reloads the file immediately. */
-  again: () => Promise<void>;
+  reload: () => Promise<void>;
 }
 
 /**
  * Polls the services.yml stored on the device. The text includes secrets only for users who may change it, so a change of `canEdit` reloads
  * the file.
  */
-export function useStoredFile(canEdit: boolean): Stored {
-  const [state, setState] = useState<Omit<Stored, "again">>({ stored: null, failure: "" });
-  const visible = useTabVisible();
+export function useStoredFile(canEdit: boolean): StoredFileState {
+  const [state, setState] = useState<Omit<StoredFileState, "reload">>({ stored: null, failure: "" });
+  const isTabVisible = useTabVisible();
   // Numbers the requests, so that a late response can't overwrite a newer one.
-  const newest = useRef(0);
-  const again = useCallback(async () => {
-    const request = ++newest.current;
+  const latestRequestId = useRef(0);
+  const reload = useCallback(async () => {
+    const requestId = ++latestRequestId.current;
     try {
-      const stored = await storedFile();
-      if (request === newest.current) {
-        setState(({ stored: old }) => ({ stored: old?.text === stored.text && old.version === stored.version ? old : stored, failure: "" }));
+      const stored = await fetchStoredFile();
+      if (requestId === latestRequestId.current) {
+        setState(({ stored: previous }) => ({ stored: previous?.text === stored.text && previous.version === stored.version ? previous : stored, failure: "" }));
       }
-    } catch (reason) {
-      const failure = errorMessage(reason);
-      if (request === newest.current) setState((old) => ({ ...old, failure }));
+    } catch (error) {
+      const failure = errorMessage(error);
+      if (requestId === latestRequestId.current) setState((previous) => ({ ...previous, failure }));
     }
   }, []);
   useEffect(() => {
-    if (!visible) return;
-    const first = window.setTimeout(() => void again());
-    const timer = window.setInterval(() => void again(), POLL_MS);
+    if (!isTabVisible) return;
+    const initialTimer = window.setTimeout(() => void reload());
+    const timer = window.setInterval(() => void reload(), POLL_INTERVAL_MS);
     return () => {
-      window.clearTimeout(first);
+      window.clearTimeout(initialTimer);
       window.clearInterval(timer);
     };
-  }, [again, visible, canEdit]);
-  return { ...state, again };
+  }, [reload, isTabVisible, canEdit]);
+  return { ...state, reload };
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import * as calls from "../api/devices";
+import * as api from "../api/devices";
 import type { Traffic } from "../api/devices";
 import { watchTraffic } from "../api/watch";
 import { deviceNow } from "../words/plantTime";
@@ -9,34 +9,34 @@ interface TrafficState {
   /** Undefined until the first response, and null if an older AION does not report traffic. */
   traffic?: Traffic[] | null;
   /** When the last update arrived, by the device's clock. */
-  heard: number;
-  lost: boolean;
+  receivedAt: number;
+  isDisconnected: boolean;
 }
 
 /** Subscribes to the live traffic between this device and others. */
 export function useTraffic(): TrafficState {
-  const [state, store] = useState<TrafficState>({ heard: 0, lost: false });
+  const [state, setState] = useState<TrafficState>({ receivedAt: 0, isDisconnected: false });
   // A hidden tab makes no requests.
-  const visible = useTabVisible();
+  const isTabVisible = useTabVisible();
   useEffect(() => {
-    if (!visible) return;
-    let ended = false;
+    if (!isTabVisible) return;
+    let isCancelled = false;
     const update = (traffic: Traffic[] | null) => {
-      if (!ended) store({ traffic, heard: deviceNow(), lost: false });
+      if (!isCancelled) setState({ traffic, receivedAt: deviceNow(), isDisconnected: false });
     };
     const stop = watchTraffic({
-      ask: async () => {
-        const traffic = await calls.traffic();
+      fetchOnce: async () => {
+        const traffic = await api.fetchTraffic();
         update(traffic);
         if (traffic === null) stop();
       },
-      heard: update,
-      lost: () => store((before) => ({ ...before, lost: true })),
+      onData: update,
+      onDisconnect: () => setState((previous) => ({ ...previous, isDisconnected: true })),
     });
     return () => {
-      ended = true;
+      isCancelled = true;
       stop();
     };
-  }, [visible]);
+  }, [isTabVisible]);
   return state;
 }

@@ -13,11 +13,11 @@ export function useTrial(request: TrialRequest | null, abortedMessage: string): 
   useEffect(() => {
     if (!request) return;
     const controller = new AbortController();
-    let newest: Trial = { request, event: null };
+    let latestTrial: Trial = { request, event: null };
     const onEvent = (event: TrialEvent) => {
-      if (controller.signal.aborted || hasEnded(newest)) return;
-      newest = { request, event };
-      setTrial(newest);
+      if (controller.signal.aborted || hasEnded(latestTrial)) return;
+      latestTrial = { request, event };
+      setTrial(latestTrial);
     };
     runTrial(request, controller.signal, onEvent).then(
       // `onEvent` ignores this if the run has reported its end. Otherwise the empty text becomes `abortedMessage` below.

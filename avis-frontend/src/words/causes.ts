@@ -2,7 +2,7 @@
  * Japanese summaries of the causes in docs/reference/explain.md. AION explains causes only in English, so the Japanese UI shows the summary
  * above the explanation.
  */
-export const CAUSES: Readonly<Record<string, string>> = {
+export const JAPANESE_CAUSES: Readonly<Record<string, string>> = {
   "waiting-for-kanban": "かんばんが届くと起動します。今は届いていません。",
   "interval-not-due": "次の定期実行の時刻を待っています。",
   starting: "起動中です。まだ問題はありません。",

@@ -20,7 +20,7 @@ const PHRASES: Record<WorkerTrouble, readonly [string, string]> = {
   held: ["gets no part", "get no part"],
   removed: ["was removed", "were removed"],
 };
-const countPhrase = (count: number, what: string) => (count > 0 ? [`${count} ${count === 1 ? "is" : "are"} ${what}`] : []);
+const countPhrase = (count: number, state: string) => (count > 0 ? [`${count} ${count === 1 ? "is" : "are"} ${state}`] : []);
 const subjectOf = (service: string) => service || "It";
 
 /**
@@ -30,20 +30,20 @@ const subjectOf = (service: string) => service || "It";
 export const fleetInEnglish = {
   title: "Workers",
   /** The headline has one clause per problem, followed by a summary of the remaining workers. */
-  has: ([first = "", ...more]: readonly string[], trouble: WorkerTrouble) => (more.length === 0 ? `${first} ${PHRASES[trouble][0]}` : `${first} and ${more.length} more ${PHRASES[trouble][1]}`),
-  sentence: (clauses: readonly string[]) => `${clauses.join(", ")}.`,
-  rest: (troubled: number, away: number, well: number) => [...countPhrase(troubled, "in other trouble"), ...countPhrase(away, "away"), ...countPhrase(well, "well")].join(", ").replace(/.$/, "$&."),
+  troubleClause: ([first = "", ...more]: readonly string[], trouble: WorkerTrouble) => (more.length === 0 ? `${first} ${PHRASES[trouble][0]}` : `${first} and ${more.length} more ${PHRASES[trouble][1]}`),
+  joinClauses: (clauses: readonly string[]) => `${clauses.join(", ")}.`,
+  remainingWorkers: (troubledCount: number, away: number, healthy: number) => [...countPhrase(troubledCount, "in other trouble"), ...countPhrase(away, "away"), ...countPhrase(healthy, "well")].join(", ").replace(/.$/, "$&."),
   allConnected: (count: number) => (count === 1 ? "The worker is connected." : `All ${count} workers are connected.`),
   noAnswerFrom: (name: string) => `${name} does not answer.`,
 
-  none: "This device has no workers. A device becomes one with `aionctl device join CODE --manage`.",
-  ages: "Below a number stands the age of its news, from 10 s on.",
+  noWorkers: "This device has no workers. A device becomes one with `aionctl device join CODE --manage`.",
+  ageLegend: "Below a number stands the age of its news, from 10 s on.",
   inTrouble: "In trouble or away",
   /** Shown inside a worker's box. */
   state: (trouble: WorkerTrouble | null) => (trouble === "away" ? "away" : trouble ? PHRASES[trouble][0].replace(/^has an? /, "") : "well"),
-  since: (state: string, clock: string) => `${state} since ${clock}`,
+  stateSince: (state: string, clock: string) => `${state} since ${clock}`,
   /** Shown next to a worker's box. */
-  means: {
+  troubleDescriptions: {
     "gives-up": (service) => `${subjectOf(service)} gives up kanban.`,
     lost: () => "Kanban left a microservice, and are in no queue.",
     blocked: () => "Its RabbitMQ takes no kanban.",
@@ -62,19 +62,19 @@ export const fleetInEnglish = {
     held: () => "The master sends it no part of services.yml, so it keeps what it runs.",
     removed: () => "It was removed, but services.yml still needs it.",
   } satisfies Record<WorkerTrouble, (service: string) => string>,
-  unheardFor: (span: string) => `Nothing heard for ${span}.`,
-  checkIt: "See whether it has power and network. Kanban for it wait until it is back.",
+  noReportFor: (span: string) => `Nothing heard for ${span}.`,
+  unreachableHint: "See whether it has power and network. Kanban for it wait until it is back.",
   givenUp: (count: string) => `${count} given up`,
   lost: (count: string) => `${count} lost`,
   ago: (span: string) => `${span} ago`,
-  wellOf: (well: number, all: number) => `${well} of ${all} ${well === 1 ? "is" : "are"} well`,
+  healthyOfTotal: (healthy: number, total: number) => `${healthy} of ${total} ${healthy === 1 ? "is" : "are"} well`,
   others: "Others",
   devices: (count: number) => (count === 1 ? "1 device" : `${count} devices`),
   serviceOn: (service: string, device: string) => `${service} on ${device}`,
-  notAsked: (names: string) => `Steps may be missing. These devices did not answer: ${names}.`,
+  devicesMissing: (names: string) => `Steps may be missing. These devices did not answer: ${names}.`,
 };
 
-const STATES: Record<WorkerTrouble, string> = {
+const JAPANESE_STATES: Record<WorkerTrouble, string> = {
   "gives-up": "処理に失敗",
   lost: "かんばん消失",
   blocked: "受付停止",
@@ -93,49 +93,49 @@ const STATES: Record<WorkerTrouble, string> = {
   held: "設定を保留",
   removed: "削除済み",
 };
-const counted = (count: number, what: string) => (count > 0 ? [`${what} ${count} 台`] : []);
-const subject = (service: string) => (service ? `${service} が` : "");
+const japaneseCountPhrase = (count: number, state: string) => (count > 0 ? [`${state} ${count} 台`] : []);
+const japaneseSubject = (service: string) => (service ? `${service} が` : "");
 
 export const fleetInJapanese: typeof fleetInEnglish = {
   title: "ワーカー",
-  has: ([first = "", ...more], trouble) => `${first}${more.length > 0 ? ` ほか ${more.length} 台` : " "}は${STATES[trouble]}`,
-  sentence: (clauses) => clauses.join("、"),
-  rest: (troubled, away, well) => [...counted(troubled, "ほかの異常"), ...counted(away, "未接続"), ...counted(well, "正常")].join("、"),
+  troubleClause: ([first = "", ...more], trouble) => `${first}${more.length > 0 ? ` ほか ${more.length} 台` : " "}は${JAPANESE_STATES[trouble]}`,
+  joinClauses: (clauses) => clauses.join("、"),
+  remainingWorkers: (troubledCount, away, healthy) => [...japaneseCountPhrase(troubledCount, "ほかの異常"), ...japaneseCountPhrase(away, "未接続"), ...japaneseCountPhrase(healthy, "正常")].join("、"),
   allConnected: (count) => `ワーカー ${count} 台が接続中`,
   noAnswerFrom: (name) => `${name} が応答しません`,
 
-  none: "このデバイスにワーカーはありません。`aionctl device join CODE --manage` で追加できます。",
-  ages: "番号の下は、最後の報告からの時間です (10 秒以上のとき)。",
+  noWorkers: "このデバイスにワーカーはありません。`aionctl device join CODE --manage` で追加できます。",
+  ageLegend: "番号の下は、最後の報告からの時間です (10 秒以上のとき)。",
   inTrouble: "異常または未接続",
-  state: (trouble) => (trouble ? STATES[trouble] : "正常"),
-  since: (state, clock) => `${clock} から${state}`,
-  means: {
-    "gives-up": (service) => `${subject(service)}かんばんの処理に失敗しています。`,
+  state: (trouble) => (trouble ? JAPANESE_STATES[trouble] : "正常"),
+  stateSince: (state, clock) => `${clock} から${state}`,
+  troubleDescriptions: {
+    "gives-up": (service) => `${japaneseSubject(service)}かんばんの処理に失敗しています。`,
     lost: () => "送り出されたかんばんが、どのキューにもありません。",
     blocked: () => "RabbitMQ がかんばんを受け付けません。",
-    down: (service) => `${subject(service)}停止しています。`,
+    down: (service) => `${japaneseSubject(service)}停止しています。`,
     "read-only": () => "ディスクが読み取り専用です。",
-    full: (service) => `${subject(service)}キューが満杯のため、送信側が待機しています。`,
-    "cant-judge": (service) => `${subject(service)}判定できません。`,
-    crashing: (service) => `${subject(service)}異常終了を繰り返しています。`,
-    stuck: (service) => `${subject(service)}動いていますが、何も処理していません。`,
-    outage: (service) => `${subject(service)}接続先を待っています。`,
+    full: (service) => `${japaneseSubject(service)}キューが満杯のため、送信側が待機しています。`,
+    "cant-judge": (service) => `${japaneseSubject(service)}判定できません。`,
+    crashing: (service) => `${japaneseSubject(service)}異常終了を繰り返しています。`,
+    stuck: (service) => `${japaneseSubject(service)}動いていますが、何も処理していません。`,
+    outage: (service) => `${japaneseSubject(service)}接続先を待っています。`,
     disk: () => "ディスクの空きが足りません。",
-    behind: (service) => `${subject(service)}処理に追いついていません。`,
+    behind: (service) => `${japaneseSubject(service)}処理に追いついていません。`,
     unknown: () => "接続していますが、状態がわかりません。",
     away: () => "マスターの起動後、一度も報告がありません。",
     refused: () => "services.yml の担当部分を受け付けず、以前のファイルで動いています。",
     held: () => "マスターは services.yml の担当部分を送信しません。今の設定で動いています。",
     removed: () => "削除されましたが、services.yml ではまだ必要です。",
   },
-  unheardFor: (span) => `最後の報告は ${span}前です。`,
-  checkIt: "電源とネットワークを確認してください。宛先がこのデバイスのかんばんは、再接続まで待機します。",
+  noReportFor: (span) => `最後の報告は ${span}前です。`,
+  unreachableHint: "電源とネットワークを確認してください。宛先がこのデバイスのかんばんは、再接続まで待機します。",
   givenUp: (count) => `${count} 件失敗`,
   lost: (count) => `${count} 件消失`,
   ago: (span) => `${span}前`,
-  wellOf: (well, all) => `${all} 台中 ${well} 台が正常`,
+  healthyOfTotal: (healthy, total) => `${total} 台中 ${healthy} 台が正常`,
   others: "その他",
   devices: (count) => `${count} 台`,
   serviceOn: (service, device) => `${device} の ${service}`,
-  notAsked: (names) => `応答のないデバイスがあるため、一部が欠けている可能性があります: ${names}`,
+  devicesMissing: (names) => `応答のないデバイスがあるため、一部が欠けている可能性があります: ${names}`,
 };

@@ -5,35 +5,35 @@ import type { Language, Words } from "./words";
 
 export type { Language, Words } from "./words";
 
-const ALL: Record<Language, Words> = { en, ja };
-const KEY = "aion.language";
+const WORDS_BY_LANGUAGE: Record<Language, Words> = { en, ja };
+const STORAGE_KEY = "aion.language";
 
 /** Returns the language that the user chose or, failing that, the first supported language among the browser's preferences. */
-export function firstLanguage(chosen: string | null, browser: readonly string[]): Language {
-  if (chosen === "en" || chosen === "ja") return chosen;
-  const known = browser.map((tag) => tag.slice(0, 2).toLowerCase()).find((tag) => tag === "en" || tag === "ja");
-  return known === "ja" ? "ja" : "en";
+export function preferredLanguage(userChoice: string | null, browserLanguages: readonly string[]): Language {
+  if (userChoice === "en" || userChoice === "ja") return userChoice;
+  const supported = browserLanguages.map((tag) => tag.slice(0, 2).toLowerCase()).find((tag) => tag === "en" || tag === "ja");
+  return supported === "ja" ? "ja" : "en";
 }
 
 export function storedLanguage(): Language {
-  let chosen: string | null = null;
+  let userChoice: string | null = null;
   try {
-    chosen = localStorage.getItem(KEY);
+    userChoice = localStorage.getItem(STORAGE_KEY);
   } catch {
     // Local storage is disabled.
   }
-  return firstLanguage(chosen, navigator.languages);
+  return preferredLanguage(userChoice, navigator.languages);
 }
 
 export function storeLanguage(language: Language) {
   try {
-    localStorage.setItem(KEY, language);
+    localStorage.setItem(STORAGE_KEY, language);
   } catch {
     // Local storage is disabled, so the choice lasts only until the page is reloaded.
   }
 }
 
-export const wordsOf = (language: Language) => ALL[language];
+export const wordsOf = (language: Language) => WORDS_BY_LANGUAGE[language];
 
 export const WordsContext = createContext<Words>(en);
 export const useWords = () => useContext(WordsContext);

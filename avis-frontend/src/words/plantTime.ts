@@ -1,14 +1,14 @@
 /** Tracks the device's clock and the plant's time zone. The browser's clock and zone apply until AION has sent its own. */
 
-const [MINUTE, DAY] = [60_000, 86_400_000];
+const [MINUTE_MS, DAY_MS] = [60_000, 86_400_000];
 
-let clockOffset = 0;
+let clockOffsetMs = 0;
 let zone: string | undefined;
 let zoneFormat: Intl.DateTimeFormat | undefined;
-const offsets = new Map<number, number>();
+const offsetCache = new Map<number, number>();
 
-export const deviceNow = () => Date.now() + clockOffset;
-export const setDeviceNow = (now: number) => void (clockOffset = now - Date.now());
+export const deviceNow = () => Date.now() + clockOffsetMs;
+export const setDeviceNow = (now: number) => void (clockOffsetMs = now - Date.now());
 
 const zoneFormatFor = (timeZone: string | undefined) => new Intl.DateTimeFormat("en", { timeZone, timeZoneName: "longOffset" });
 
@@ -21,7 +21,7 @@ export function setTimeZone(name: string | undefined) {
   try {
     zoneFormat = zoneFormatFor(name || undefined);
     zone = name || undefined;
-    offsets.clear();
+    offsetCache.clear();
   } catch {
     // An old browser may not know the zone, so keep the current one. Trend views show which zone they use.
   }
@@ -30,31 +30,31 @@ export function setTimeZone(name: string | undefined) {
 /** Returns how far the plant's time is ahead of UTC, in milliseconds. */
 export function offsetAt(at: number) {
   // Cache by quarter of an hour, because Intl is slow and offsets change only at those times.
-  const quarter = Math.floor(at / (15 * MINUTE));
-  if (!offsets.has(quarter) && !Number.isNaN(new Date(at).getTime())) {
-    if (offsets.size > 10_000) offsets.clear();
+  const quarter = Math.floor(at / (15 * MINUTE_MS));
+  if (!offsetCache.has(quarter) && !Number.isNaN(new Date(at).getTime())) {
+    if (offsetCache.size > 10_000) offsetCache.clear();
     const [, sign, hours = 0, minutes = 0] = /GMT(.)(\d+):(\d+)/.exec((zoneFormat ??= zoneFormatFor(zone)).format(at)) ?? [];
-    offsets.set(quarter, (sign === "+" ? 1 : -1) * (Number(hours) * 60 + Number(minutes)) * MINUTE);
+    offsetCache.set(quarter, (sign === "+" ? 1 : -1) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS);
   }
-  return offsets.get(quarter) ?? 0;
+  return offsetCache.get(quarter) ?? 0;
 }
 
 /** Returns the offset as in `+09:00`. */
 export const offsetText = (at: number) => (offsetAt(at) < 0 ? "-" : "+") + new Date(Math.abs(offsetAt(at))).toISOString().slice(11, 16);
 
 /** Returns ISO 8601 with the plant's offset. */
-export const plantIso = (at: number) => new Date(at + offsetAt(at)).toISOString().replace("Z", offsetText(at));
+export const toPlantIso = (at: number) => new Date(at + offsetAt(at)).toISOString().replace("Z", offsetText(at));
 
 /**
  * Returns the instants at which the plant's clocks show `localTime`, a local time encoded as if it were UTC. Daylight saving gives two in a
  * repeated hour, and none in a skipped one.
  */
-export const instantsOf = (localTime: number) => [...new Set([localTime - offsetAt(localTime - DAY), localTime - offsetAt(localTime + DAY)])].filter((at) => at + offsetAt(at) === localTime);
+export const instantsOf = (localTime: number) => [...new Set([localTime - offsetAt(localTime - DAY_MS), localTime - offsetAt(localTime + DAY_MS)])].filter((at) => at + offsetAt(at) === localTime);
 
-export const isRepeated = (at: number) => instantsOf(at + offsetAt(at)).length > 1;
+export const isInRepeatedHour = (at: number) => instantsOf(at + offsetAt(at)).length > 1;
 
 /** Parses the value of a `datetime-local` input; NaN if it is empty. In a repeated hour, the end of a range is the later instant. */
-export function typedTime(typed: string, isEnd = false) {
-  const localTime = Date.parse(`${typed}Z`);
-  return instantsOf(localTime).at(isEnd ? -1 : 0) ?? localTime - offsetAt(localTime - DAY);
+export function parseLocalInput(input: string, isEnd = false) {
+  const localTime = Date.parse(`${input}Z`);
+  return instantsOf(localTime).at(isEnd ? -1 : 0) ?? localTime - offsetAt(localTime - DAY_MS);
 }

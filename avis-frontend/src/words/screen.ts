@@ -3,23 +3,23 @@ import type { Code } from "@aion/page";
 /** UI text for screens (the dashboards that AION generates) and charts, and the headlines about alarms and pages. */
 export const screenInEnglish = {
   /** Translations that replace the web client's English error messages. */
-  problems: {} as Partial<Record<Code, string>>,
+  clientErrors: {} as Partial<Record<Code, string>>,
   live: (time: string) => `live, ${time}`,
   asOf: (time: string) => `This screen shows the state of ${time}.`,
   noAlarm: "No alarm.",
   alarmsUnknown: "AION can't tell whether an alarm is raised.",
-  since: (time: string, span: string) => `since ${time}, for ${span}.`,
-  seen: "Seen",
-  seenAt: (time: string, user: string) => `Seen at ${time}${user && ` by ${user}`}.`,
+  activeSince: (time: string, span: string) => `since ${time}, for ${span}.`,
+  acknowledge: "Seen",
+  acknowledgedAt: (time: string, user: string) => `Seen at ${time}${user && ` by ${user}`}.`,
 
   noValue: "no value",
-  old: (span: string) => `${span} old`,
+  age: (span: string) => `${span} old`,
   tooHigh: "too high",
-  below: (amount: string) => `${amount} below its limit`,
+  belowLimit: (amount: string) => `${amount} below its limit`,
   on: "on",
   off: "off",
 
-  /** The labels of a chart's time ranges, in the order of `SPANS`. */
+  /** The labels of a chart's time ranges, in the order of `CHART_SPANS_MS`. */
   spans: ["1 hour", "8 hours", "24 hours", "7 days"],
   now: "now",
   limit: (value: string) => `limit ${value}`,
@@ -31,20 +31,20 @@ export const screenInEnglish = {
   curveOf: (name: string) => `Curve of ${name}`,
 
   set: "Set",
-  setOne: (label: string) => `Set ${label}`,
-  typeNumber: (range: string) => `Type a number${range && ` from ${range}`}, without separators.`,
+  setLabel: (label: string) => `Set ${label}`,
+  enterNumber: (range: string) => `Type a number${range && ` from ${range}`}, without separators.`,
   sending: "Sending…",
   written: (time: string) => `Written at ${time}`,
   refused: (time: string, reason: string) => `Refused at ${time}: ${reason}`,
-  unsure: "Not confirmed. Check whether it has arrived.",
-  away: (service: string) => `${service} is away.`,
+  unconfirmed: "Not confirmed. Check whether it has arrived.",
+  unreachable: (service: string) => `${service} is away.`,
 
   yes: "yes",
   no: "no",
   find: "Find",
   searching: "Searching…",
   /** `searchText` may be empty. */
-  found: (rows: number, more: boolean, asked: string) => `${more ? "The first " : ""}${rows === 0 ? "Nothing found" : rows === 1 ? "1 row" : `${rows} rows`}${asked && ` for ${asked}`}.${more ? " The download has all." : ""}`,
+  resultCount: (rows: number, hasMore: boolean, searchText: string) => `${hasMore ? "The first " : ""}${rows === 0 ? "Nothing found" : rows === 1 ? "1 row" : `${rows} rows`}${searchText && ` for ${searchText}`}.${hasMore ? " The download has all." : ""}`,
   queryFailed: (reason: string) => `The query failed: ${reason}`,
   download: "Download CSV",
   noPicture: "No picture yet.",
@@ -55,7 +55,7 @@ export const screenInEnglish = {
 };
 
 export const screenInJapanese: typeof screenInEnglish = {
-  problems: {
+  clientErrors: {
     offline: "現在、接続がありません。",
     signIn: "サインインしてください。",
     forbidden: "このページにはその権限がありません。",
@@ -69,14 +69,14 @@ export const screenInJapanese: typeof screenInEnglish = {
   asOf: (time) => `${time} 時点の表示です。`,
   noAlarm: "アラームはありません",
   alarmsUnknown: "アラームの有無を確認できません",
-  since: (time, span) => `${time} から ${span}継続中`,
-  seen: "確認",
-  seenAt: (time, user) => `(${time} に${user && ` ${user} が`}確認済み)`,
+  activeSince: (time, span) => `${time} から ${span}継続中`,
+  acknowledge: "確認",
+  acknowledgedAt: (time, user) => `(${time} に${user && ` ${user} が`}確認済み)`,
 
   noValue: "値なし",
-  old: (span) => `${span}前の値`,
+  age: (span) => `${span}前の値`,
   tooHigh: "上限超過",
-  below: (amount) => `上限まで ${amount}`,
+  belowLimit: (amount) => `上限まで ${amount}`,
   on: "オン",
   off: "オフ",
 
@@ -91,19 +91,19 @@ export const screenInJapanese: typeof screenInEnglish = {
   curveOf: (name) => `${name} のグラフ`,
 
   set: "設定",
-  setOne: (label) => `${label}を設定`,
-  typeNumber: (range) => `${range && `${range} の`}数値を、桁区切りなしで入力してください。`,
+  setLabel: (label) => `${label}を設定`,
+  enterNumber: (range) => `${range && `${range} の`}数値を、桁区切りなしで入力してください。`,
   sending: "送信中…",
   written: (time) => `${time} に書き込み済み`,
   refused: (time, reason) => `${time} に拒否されました: ${reason}`,
-  unsure: "確認が取れません。届いたかどうか確かめてください。",
-  away: (service) => `${service} は応答していません。`,
+  unconfirmed: "確認が取れません。届いたかどうか確かめてください。",
+  unreachable: (service) => `${service} は応答していません。`,
 
   yes: "はい",
   no: "いいえ",
   find: "検索",
   searching: "検索中…",
-  found: (rows, more, asked) => `${asked && `${asked}: `}${rows === 0 ? "該当なし" : more ? `先頭の ${rows} 件 (全件はダウンロードできます)` : `${rows} 件`}`,
+  resultCount: (rows, hasMore, searchText) => `${searchText && `${searchText}: `}${rows === 0 ? "該当なし" : hasMore ? `先頭の ${rows} 件 (全件はダウンロードできます)` : `${rows} 件`}`,
   queryFailed: (reason) => `検索に失敗しました: ${reason}`,
   download: "CSV をダウンロード",
   noPicture: "画像はまだありません。",

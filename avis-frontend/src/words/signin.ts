@@ -1,46 +1,46 @@
 /** UI text for signing in. Backticks mark commands. */
 export const signInInEnglish = {
   title: "Sign in",
-  means: "You open this page from another machine.",
+  help: "You open this page from another machine.",
   name: "Name",
   password: "Password",
-  wrong: "Name or password is wrong.",
+  wrongCredentials: "Name or password is wrong.",
   onlyScreens: "Your role is only for screens. Open the address of your screen.",
-  tooMany: "Too many wrong passwords. Try again in a quarter of an hour.",
+  tooManyAttempts: "Too many wrong passwords. Try again in a quarter of an hour.",
   noAnswer: "AION does not answer. Try again.",
   /** Shown when a sign-in code is no longer valid or a sign-in through an identity provider is refused. */
   refused: "That did not sign you in. An address of `aionctl web` works once, and accounts elsewhere need a role here.",
   /** Instructions shown when no user exists yet or the connection is not encrypted. */
   noUsers: "Nobody can sign in yet. On the device, run `aionctl web user add NAME --role operator`.",
   plainText: "This connection is not encrypted, so others could read your password. You can:",
-  ways: [
+  secureOptions: [
     "open the page with https, through a reverse proxy that sends `X-Forwarded-Proto`. If the proxy is on another machine, name it in `aion.avis-backend.sign-in.proxies`",
     "use an SSH tunnel: `ssh -L 11080:localhost:11080 DEVICE`, then `http://localhost:11080`",
   ],
   signedIn: (name: string) => (name ? `Signed in as ${name}.` : "Signed in with a code."),
-  onlyLooks: (name: string) => `Signed in as ${name}, who may look but not change anything.`,
+  signedInReadOnly: (name: string) => `Signed in as ${name}, who may look but not change anything.`,
   signOut: "Sign out",
-  signInAt: (provider: string) => `Sign in with ${provider}`,
+  signInWithProvider: (provider: string) => `Sign in with ${provider}`,
 };
 
 export const signInInJapanese: typeof signInInEnglish = {
   title: "サインイン",
-  means: "別のマシンからこのページを開いています。",
+  help: "別のマシンからこのページを開いています。",
   name: "名前",
   password: "パスワード",
-  wrong: "名前またはパスワードが違います。",
+  wrongCredentials: "名前またはパスワードが違います。",
   onlyScreens: "このロールは現場の画面専用です。画面のアドレスを開いてください。",
-  tooMany: "パスワードの誤りが多すぎます。15 分後にもう一度お試しください。",
+  tooManyAttempts: "パスワードの誤りが多すぎます。15 分後にもう一度お試しください。",
   noAnswer: "AION が応答しません。もう一度お試しください。",
   refused: "サインインできませんでした。`aionctl web` のアドレスは一度だけ有効です。外部のアカウントには、ここでの権限が必要です。",
   noUsers: "サインインできるユーザーがまだいません。デバイスで `aionctl web user add NAME --role operator` を実行してください。",
   plainText: "この接続は暗号化されていないため、パスワードを他人に読まれるおそれがあります。次のどちらかを使ってください。",
-  ways: [
+  secureOptions: [
     "`X-Forwarded-Proto` を送るリバースプロキシを通して、https でページを開く。プロキシが別のマシンにある場合は、`aion.avis-backend.sign-in.proxies` に指定する",
     "SSH トンネル: `ssh -L 11080:localhost:11080 DEVICE` の後に `http://localhost:11080`",
   ],
   signedIn: (name) => (name ? `${name} としてサインインしています。` : "コードでサインインしています。"),
-  onlyLooks: (name) => `${name} としてサインインしています。閲覧のみで、変更はできません。`,
+  signedInReadOnly: (name) => `${name} としてサインインしています。閲覧のみで、変更はできません。`,
   signOut: "サインアウト",
-  signInAt: (provider) => `${provider} でサインイン`,
+  signInWithProvider: (provider) => `${provider} でサインイン`,
 };

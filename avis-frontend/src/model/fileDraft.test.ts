@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { en } from "../words/en";
-import { fileHeadline, draftOf, rebase } from "./edited";
+import { fileHeadline, draftOf, rebase } from "./fileDraft";
 
 const file = (text: string, version = text) => ({ text, version });
 const same = (text: string) => text;
@@ -25,19 +25,19 @@ describe("a draft, when the file on the device is another one", () => {
 });
 
 describe("the sentence about the file", () => {
-  const known = { stored: file("a"), same: true, checked: { faults: [], changes: 0 }, failure: "" };
-  const wrong = { faults: [{ severity: "ERROR" as const, line: 1, message: "", hint: "" }], changes: 0 };
+  const known = { stored: file("a"), isUnchanged: true, validation: { faults: [], changeCount: 0 }, failure: "" };
+  const wrong = { faults: [{ severity: "ERROR" as const, line: 1, message: "", hint: "" }], changeCount: 0 };
   it.each([
     [known, "This file is in effect. AION runs by it."],
-    [{ ...known, checked: wrong }, "The file on the device has errors. The last valid one stays in effect."],
-    [{ ...known, same: false, checked: wrong }, "The text has an error. It can't be applied yet."],
-    [{ ...known, same: false, checked: null }, "Checking. Not applied yet."],
-    [{ ...known, same: false, checked: { faults: [], changes: 2 } }, "2 changes. Not applied yet."],
-    [{ ...known, same: false }, "Only the text differs. Not applied yet."],
+    [{ ...known, validation: wrong }, "The file on the device has errors. The last valid one stays in effect."],
+    [{ ...known, isUnchanged: false, validation: wrong }, "The text has an error. It can't be applied yet."],
+    [{ ...known, isUnchanged: false, validation: null }, "Checking. Not applied yet."],
+    [{ ...known, isUnchanged: false, validation: { faults: [], changeCount: 2 } }, "2 changes. Not applied yet."],
+    [{ ...known, isUnchanged: false }, "Only the text differs. Not applied yet."],
     [{ ...known, stored: file("\n") }, "There is no services.yml yet. Write one, or begin with the example."],
     [{ ...known, failure: "timeout" }, "AION does not answer. The page keeps trying."],
   ])("%#", (facts, said) => {
-    const { strong, quiet } = fileHeadline(facts, en);
-    expect(`${strong} ${quiet}`).toBe(said);
+    const { title, detail } = fileHeadline(facts, en);
+    expect(`${title} ${detail}`).toBe(said);
   });
 });

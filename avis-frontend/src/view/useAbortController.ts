@@ -1,9 +1,9 @@
 import { useEffect, useState } from "react";
 
 /** Holds the AbortController of a cancellable operation, or null when idle. Aborts on unmount, because the cancel button is then gone. */
-export function useRun() {
+export function useAbortController() {
   const state = useState<AbortController | null>(null);
-  const [run] = state;
-  useEffect(() => () => run?.abort(), [run]);
+  const [controller] = state;
+  useEffect(() => () => controller?.abort(), [controller]);
   return state;
 }

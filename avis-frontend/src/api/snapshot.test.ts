@@ -42,10 +42,10 @@ afterEach(() => {
 
 async function watched(streams = false) {
   vi.resetModules();
-  const pulse = await import("./pulse");
+  const pulse = await import("./snapshot");
   const phases: string[] = [];
-  pulse.streamBoard(streams);
-  const end = pulse.onPulse(() => phases.push(pulse.currentPulse().phase));
+  pulse.setBoardStreaming(streams);
+  const end = pulse.onSnapshot(() => phases.push(pulse.currentSnapshot().phase));
   await vi.advanceTimersByTimeAsync(3_000);
   expect(phases.at(-1)).toBe("live");
   return { pulse, phases, end };
@@ -55,22 +55,22 @@ it("shows no old board as live when only the services answer", async () => {
   const { pulse, phases, end } = await watched();
   aion.silent.add("api/board");
   await vi.advanceTimersByTimeAsync(9_000);
-  const { phase, heard } = pulse.currentPulse();
+  const { phase, updatedAt } = pulse.currentSnapshot();
   expect(phase).toBe("lost");
   phases.length = 0;
   await vi.advanceTimersByTimeAsync(30_000);
   expect(phases).not.toContain("live");
-  expect(pulse.currentPulse().heard).toBe(heard);
+  expect(pulse.currentSnapshot().updatedAt).toBe(updatedAt);
   end();
 });
 
 it("knows the workers of a master with its first news, and does not show them as live when they no longer come", async () => {
   aion.workers = [{ name: "press-1" }];
   const { pulse, end } = await watched();
-  expect(pulse.currentPulse().workers).toEqual(aion.workers);
+  expect(pulse.currentSnapshot().workers).toEqual(aion.workers);
   aion.silent.add("api/workers");
   await vi.advanceTimersByTimeAsync(12_000);
-  expect(pulse.currentPulse().phase).toBe("lost");
+  expect(pulse.currentSnapshot().phase).toBe("lost");
   end();
 });
 
@@ -91,11 +91,11 @@ it("says soon that its news are old when somebody comes back to it", async () =>
   };
   turn("hidden");
   await vi.advanceTimersByTimeAsync(3_600_000);
-  expect(pulse.currentPulse().phase).toBe("live");
+  expect(pulse.currentSnapshot().phase).toBe("live");
   aion.silent.add("api/board").add("api/services");
   turn("visible");
   await vi.advanceTimersByTimeAsync(2_500);
-  expect(pulse.currentPulse().phase).toBe("lost");
+  expect(pulse.currentSnapshot().phase).toBe("lost");
   end();
 });
 
@@ -104,10 +104,10 @@ it("is live again as soon as AION answers after a long outage", async () => {
   aion.gone = true;
   // Then the stream has just begun its longest pause.
   await vi.advanceTimersByTimeAsync(34_000);
-  expect(pulse.currentPulse().phase).toBe("lost");
+  expect(pulse.currentSnapshot().phase).toBe("lost");
   aion.gone = false;
   await vi.advanceTimersByTimeAsync(3_000);
-  expect(pulse.currentPulse().phase).toBe("live");
+  expect(pulse.currentSnapshot().phase).toBe("live");
   phases.length = 0;
   await vi.advanceTimersByTimeAsync(20_000);
   expect(phases).not.toContain("lost");

@@ -3,7 +3,7 @@ import { graphOf } from "../model/graph";
 import { liveOf } from "../model/live";
 import { board, line, service } from "../testing/samples";
 import { en } from "../words/en";
-import { nodeText } from "./says";
+import { nodeText } from "./statusText";
 
 it.each([
   ["still runs", "2026-01-31T11:00:00Z", "245 to go"],

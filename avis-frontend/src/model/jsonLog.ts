@@ -1,8 +1,8 @@
 import { parseExactly } from "./exactJson";
 
-const MESSAGE = ["message", "msg"];
-const TIME = ["time", "timestamp", "@timestamp", "ts"];
-const LEVEL = ["level", "severity", "log.level"];
+const MESSAGE_FIELDS = ["message", "msg"];
+const TIME_FIELDS = ["time", "timestamp", "@timestamp", "ts"];
+const LEVEL_FIELDS = ["level", "severity", "log.level"];
 /** Fields that AION's clients add to every line. The page already shows them separately. */
 const CLIENT_FIELDS = ["service", "number"];
 
@@ -24,24 +24,24 @@ export function parseJsonLine(line: string): JsonLogLine | null {
   } catch {
     return null;
   }
-  const rest = new Map(Object.entries(fields));
+  const remainingFields = new Map(Object.entries(fields));
   // Returns the first of the named fields that holds an accepted string, and removes it from `remainingFields`.
-  const take = (names: readonly string[], accepts: (value: string) => boolean = () => true) => {
-    const name = names.find((one) => typeof fields[one] === "string" && accepts(fields[one]));
-    if (name) rest.delete(name);
+  const takeField = (names: readonly string[], accepts: (value: string) => boolean = () => true) => {
+    const name = names.find((candidate) => typeof fields[candidate] === "string" && accepts(fields[candidate]));
+    if (name) remainingFields.delete(name);
     return name ? String(fields[name]) : null;
   };
-  const message = take(MESSAGE);
+  const message = takeField(MESSAGE_FIELDS);
   if (message === null) return null;
-  const time = take(TIME, (value) => /^\d{4}-/.test(value) && !Number.isNaN(Date.parse(value)));
-  const level = take(LEVEL) ?? "";
-  if (CLIENT_FIELDS.every((name) => rest.has(name))) CLIENT_FIELDS.forEach((name) => rest.delete(name));
-  const others = [...rest].map(([name, value]) => ` ${name}=${typeof value === "string" ? value : JSON.stringify(value)}`);
+  const time = takeField(TIME_FIELDS, (value) => /^\d{4}-/.test(value) && !Number.isNaN(Date.parse(value)));
+  const level = takeField(LEVEL_FIELDS) ?? "";
+  if (CLIENT_FIELDS.every((name) => remainingFields.has(name))) CLIENT_FIELDS.forEach((name) => remainingFields.delete(name));
+  const others = [...remainingFields].map(([name, value]) => ` ${name}=${typeof value === "string" ? value : JSON.stringify(value)}`);
   return { at: time ? Date.parse(time) : null, level, text: message + (others.length > 0 ? " " : "") + others.join("") };
 }
 
 /** Reformats each JSON line of a program's output as time, level and text. */
-export const withoutJson = (output: string, formatTime: (at: number) => string) =>
+export const reformatJsonLines = (output: string, formatTime: (at: number) => string) =>
   output
     .split("\n")
     .map((line) => {

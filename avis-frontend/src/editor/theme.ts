@@ -58,10 +58,10 @@ const theme = EditorView.theme({
   ".cm-collapsedLines::before, .cm-collapsedLines::after": { content: "'' !important" },
 });
 
-const colours = HighlightStyle.define([
+const highlightStyle = HighlightStyle.define([
   { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: "var(--accent)" },
   { tag: tags.comment, color: "var(--ink-2)", fontStyle: "italic" },
   { tag: [tags.keyword, tags.labelName, tags.typeName], color: "var(--warn)" },
 ]);
 
-export const editorTheme = [theme, syntaxHighlighting(colours)];
+export const editorTheme = [theme, syntaxHighlighting(highlightStyle)];

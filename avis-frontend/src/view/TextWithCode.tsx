@@ -1,4 +1,4 @@
 /** Renders a text, and formats the parts between backticks as code. */
-export function Commands({ text }: { text: string }) {
+export function TextWithCode({ text }: { text: string }) {
   return text.split("`").map((part, index) => (index % 2 === 1 ? <code key={part}>{part}</code> : part));
 }

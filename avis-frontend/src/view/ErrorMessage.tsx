@@ -1,5 +1,5 @@
 /** An error message that screen readers announce immediately. Renders nothing without a text. */
-export function Failure({ text }: { text: string | undefined }) {
+export function ErrorMessage({ text }: { text: string | undefined }) {
   if (!text) return null;
   return (
     <p className="bad" role="alert">

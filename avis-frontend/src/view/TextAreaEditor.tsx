@@ -2,19 +2,19 @@ import type { KeyboardEvent } from "react";
 import type { RuleFault } from "../api/records";
 import { useWords } from "../words";
 
-interface EditorProps {
+interface TextAreaEditorProps {
   id: string;
   label: string;
   value: string;
   faults: readonly RuleFault[];
-  change: (value: string) => void;
+  onChange: (value: string) => void;
   /** Called on Ctrl+Enter. */
-  submit: () => void;
+  onSubmit: () => void;
   readOnly: boolean;
 }
 
 /** Selects a line of an editor, and scrolls to it. */
-export function showLine(id: string, line: number) {
+export function selectLine(id: string, line: number) {
   const field = document.getElementById(id);
   if (!(field instanceof HTMLTextAreaElement)) return;
   const lines = field.value.split("\n");
@@ -35,7 +35,7 @@ export function leaveOnEscape(event: KeyboardEvent<HTMLElement>) {
  * A textarea with line numbers and inline errors. A copy of the text lies beneath the textarea. The copy determines the size and the line
  * positions, so that numbers, errors and text scroll together.
  */
-export function Editor({ id, label, value, faults, change, submit, readOnly }: EditorProps) {
+export function TextAreaEditor({ id, label, value, faults, onChange, onSubmit, readOnly }: TextAreaEditorProps) {
   const words = useWords();
   const lines = value.split("\n");
   return (
@@ -63,17 +63,17 @@ export function Editor({ id, label, value, faults, change, submit, readOnly }: E
           value={value}
           aria-invalid={faults.length > 0}
           aria-describedby={`${id}-faults`}
-          onChange={({ target }) => change(target.value)}
+          onChange={({ target }) => onChange(target.value)}
           onKeyDown={(event) => {
             leaveOnEscape(event);
-            if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) submit();
+            if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) onSubmit();
           }}
         />
       </div>
       <ul id={`${id}-faults`} className="faults">
         {faults.map(({ line, message }, index) => (
           <li key={index}>
-            <button type="button" className="link bad" onClick={() => showLine(id, line)}>
+            <button type="button" className="link bad" onClick={() => selectLine(id, line)}>
               {words.picks.fault(`${line}`, message)}
             </button>
           </li>

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { withoutJson } from "./printed";
+import { reformatJsonLines } from "./jsonLog";
 
 it("shows lines of JSON as time, level and message, and all others as they are", () => {
   const lines = [
@@ -9,7 +9,7 @@ it("shows lines of JSON as time, level and message, and all others as they are",
     '{"message": "cut o',
     "plain",
   ];
-  expect(withoutJson(lines.join("\n"), (at) => `${at} ms`).split("\n")).toEqual([
+  expect(reformatJsonLines(lines.join("\n"), (at) => `${at} ms`).split("\n")).toEqual([
     "5000 ms WARNING the PLC is away",
     "again  flow=f-1",
     'ready  ts=5 service=db port={"tcp":80}',

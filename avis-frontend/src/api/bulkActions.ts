@@ -1,35 +1,35 @@
 import { RequestError, errorMessage } from "./calls";
 
 export interface BulkResult {
-  done: number;
+  removedCount: number;
   /** The last error message, or empty if all requests succeeded. */
-  refused: string;
+  lastError: string;
 }
 
 /**
  * Resends or deletes dead letters one by one. Continues if a target rejects a kanban (409) or it is gone (404), and stops at other errors.
  *
  * @param onRemoved called for each kanban that has left the queue
- * @param stop aborts after the current request
+ * @param signal aborts after the current request
  */
-export async function changeEach(
-  change: (id: string) => Promise<unknown>,
+export async function applyToEach(
+  action: (id: string) => Promise<unknown>,
   ids: readonly string[],
   onRemoved: (id: string) => void,
-  stop: AbortSignal,
+  signal: AbortSignal,
 ): Promise<BulkResult> {
-  const result: BulkResult = { done: 0, refused: "" };
+  const result: BulkResult = { removedCount: 0, lastError: "" };
   for (const id of ids) {
-    if (stop.aborted) break;
+    if (signal.aborted) break;
     try {
-      await change(id);
-      result.done++;
+      await action(id);
+      result.removedCount++;
       onRemoved(id);
-    } catch (reason) {
-      const status = reason instanceof RequestError ? reason.status : 0;
+    } catch (error) {
+      const status = error instanceof RequestError ? error.status : 0;
       // Another user has already handled this kanban.
       if (status === 404) onRemoved(id);
-      else result.refused = errorMessage(reason);
+      else result.lastError = errorMessage(error);
       if (status !== 404 && status !== 409) break;
     }
   }

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { resend } from "./calls";
-import { changeEach } from "./eachParked";
+import { resendParked } from "./calls";
+import { applyToEach } from "./bulkActions";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -21,19 +21,19 @@ function answers(of: Record<string, number>) {
 it("sends the others again where one is refused or gone", async () => {
   const asked = answers({ full: 409, taken: 404 });
   const gone: string[] = [];
-  expect(await changeEach(resend, ["a", "full", "taken", "b"], (id) => gone.push(id), new AbortController().signal)).toEqual({ done: 2, refused: "full is full" });
+  expect(await applyToEach(resendParked, ["a", "full", "taken", "b"], (id) => gone.push(id), new AbortController().signal)).toEqual({ removedCount: 2, lastError: "full is full" });
   expect([asked, gone]).toEqual([["a", "full", "taken", "b"], ["a", "taken", "b"]]);
 });
 
 it("ends where AION no longer answers, and says why", async () => {
   const asked = answers({ b: 503 });
-  expect(await changeEach(resend, ["a", "b", "c"], () => {}, new AbortController().signal)).toEqual({ done: 1, refused: "b is full" });
+  expect(await applyToEach(resendParked, ["a", "b", "c"], () => {}, new AbortController().signal)).toEqual({ removedCount: 1, lastError: "b is full" });
   expect(asked).toEqual(["a", "b"]);
 });
 
 it("ends where a person stops it", async () => {
   const asked = answers({});
   const run = new AbortController();
-  expect(await changeEach(resend, ["a", "b", "c"], (id) => id === "b" && run.abort(), run.signal)).toEqual({ done: 2, refused: "" });
+  expect(await applyToEach(resendParked, ["a", "b", "c"], (id) => id === "b" && run.abort(), run.signal)).toEqual({ removedCount: 2, lastError: "" });
   expect(asked).toEqual(["a", "b"]);
 });

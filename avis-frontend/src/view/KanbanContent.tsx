@@ -1,6 +1,6 @@
 import { Suspense, useState } from "react";
-import { PAYLOADS, plainValue, rowsOf } from "../model/metadata";
-import { visible } from "../model/readable";
+import { PAYLOADS_KEY, formatMetadataValue, metadataRowsOf } from "../model/metadata";
+import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { Fact } from "./Fact";
 import { lazyComponent } from "./lazyComponent";
@@ -12,7 +12,7 @@ const MAX_LENGTH = 400;
 
 /** Formats a metadata value, and truncates it. */
 export function displayValue(value: unknown): string {
-  const text = plainValue(value);
+  const text = formatMetadataValue(value);
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)} …` : text;
 }
 
@@ -26,18 +26,18 @@ interface MetadataProps {
 
 /** Shows a kanban's metadata, except for payload references, which are listed with the files. */
 export function Metadata({ service, metadata, at }: MetadataProps) {
-  const rest = Object.fromEntries(Object.entries(metadata).filter(([key]) => key !== PAYLOADS));
+  const withoutPayloads = Object.fromEntries(Object.entries(metadata).filter(([key]) => key !== PAYLOADS_KEY));
   return (
     <dl className="content">
-      <MetadataRows service={service} metadata={rest} at={at} />
+      <MetadataRows service={service} metadata={withoutPayloads} at={at} />
     </dl>
   );
 }
 
 function MetadataRows({ service, metadata, at }: MetadataProps) {
   const words = useWords();
-  const [charted, setCharted] = useState("");
-  const { rows, more } = rowsOf(metadata);
+  const [chartedPath, setChartedPath] = useState("");
+  const { rows, hasMore } = metadataRowsOf(metadata);
   return (
     <>
       {rows.map(({ path, keys, name, value, depth }) => (
@@ -45,14 +45,14 @@ function MetadataRows({ service, metadata, at }: MetadataProps) {
           <dt style={{ paddingLeft: depth * 12 }}>{name}</dt>
           {service && typeof value === "number" ? (
             <dd>
-              <button type="button" className="link" title={words.screen.curveOf(name)} aria-expanded={charted === path} onClick={() => setCharted(charted === path ? "" : path)}>
+              <button type="button" className="link" title={words.screen.curveOf(name)} aria-expanded={chartedPath === path} onClick={() => setChartedPath(chartedPath === path ? "" : path)}>
                 {displayValue(value)}
               </button>
             </dd>
           ) : (
             <dd>{value === undefined ? "" : displayValue(value)}</dd>
           )}
-          {service && charted === path && (
+          {service && chartedPath === path && (
             <dd className="of-number">
               <Suspense fallback={words.loading}>
                 <NumberCurve service={service} keys={keys} metadata={metadata} at={at} />
@@ -61,7 +61,7 @@ function MetadataRows({ service, metadata, at }: MetadataProps) {
           )}
         </div>
       ))}
-      {more && (
+      {hasMore && (
         <div>
           <dt>…</dt>
           <dd />
@@ -75,7 +75,7 @@ function MetadataRows({ service, metadata, at }: MetadataProps) {
  * Shows a kanban's content. The content comes from users' programs, so it is rendered only as plain text. `bodyError` says why the body is
  * missing, and is empty otherwise.
  */
-export function Content({ id, service, metadata, at, files = [], bad = "" }: MetadataProps & { id: string; files?: readonly string[]; bad?: string }) {
+export function KanbanContent({ id, service, metadata, at, files = [], bodyError = "" }: MetadataProps & { id: string; files?: readonly string[]; bodyError?: string }) {
   const words = useWords();
   return (
     <dl className="content">
@@ -85,16 +85,16 @@ export function Content({ id, service, metadata, at, files = [], bad = "" }: Met
           <dt>{words.files}</dt>
           <dd>
             {files.slice(0, 20).map((file) => (
-              <div key={file}>{visible(file)}</div>
+              <div key={file}>{escapeHidden(file)}</div>
             ))}
             {files.length > 20 && "…"}
           </dd>
         </div>
       )}
-      {bad && <Fact name={words.body} value={visible(bad)} />}
+      {bodyError && <Fact name={words.body} value={escapeHidden(bodyError)} />}
       <div>
         <dt>{words.id}</dt>
-        <dd className="mono">{visible(id)}</dd>
+        <dd className="mono">{escapeHidden(id)}</dd>
       </div>
     </dl>
   );

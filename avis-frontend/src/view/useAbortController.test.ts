@@ -2,7 +2,7 @@ import { act, createElement } from "react";
 import { createRoot } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
 import { globals, place } from "../testing/drawsNothing";
-import { useRun } from "./useRun";
+import { useAbortController } from "./useAbortController";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -11,7 +11,7 @@ it("ends what runs when its part of the page goes", async () => {
   const root = createRoot(place());
   let start: (run: AbortController) => void = () => {};
   function Part() {
-    [, start] = useRun();
+    [, start] = useAbortController();
     return null;
   }
   await act(() => root.render(createElement(Part)));

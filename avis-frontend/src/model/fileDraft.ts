@@ -1,0 +1,48 @@
+import type { FileFault, StoredFile } from "../api/file";
+import type { Words } from "../words/words";
+import type { Headline } from "./headline";
+
+/** An edited text, and the stored file on which it is based. */
+export interface Draft {
+  base: StoredFile;
+  text: string;
+  /** Increases whenever the text is replaced other than by typing. */
+  edition: number;
+}
+
+export const draftOf = (base: StoredFile, text: string, previous?: Draft): Draft => ({ base, text, edition: (previous?.edition ?? 0) + 1 });
+
+/**
+ * Rebases a draft on a newly fetched file. Returns "conflict" if the draft and the file have changed in different ways. `normalize`
+ * converts stored text to editor text.
+ */
+export function rebase(draft: Draft, stored: StoredFile, normalize: (stored: string) => string): Draft | "conflict" {
+  if (stored === draft.base) return draft;
+  const [baseText, storedText] = [normalize(draft.base.text), normalize(stored.text)];
+  if (draft.text === baseText) return draftOf(stored, storedText, draft);
+  if (draft.text === storedText || baseText === storedText) return { ...draft, base: stored };
+  return "conflict";
+}
+
+interface EditorStatus {
+  stored: StoredFile;
+  /** Whether the editor's text equals the stored file. */
+  isUnchanged: boolean;
+  /** The validation result for the editor's text, or null while it is pending. */
+  validation: { faults: readonly FileFault[]; changeCount: number } | null;
+  /** The last request's error message, or empty. */
+  failure: string;
+}
+
+/** Builds the headline on the validity of the stored or edited file. */
+export function fileHeadline({ stored, isUnchanged, validation, failure }: EditorStatus, words: Words): Headline {
+  const headline = (tone: Headline["tone"], title: string, detail = ""): Headline => ({ tone, title, detail, link: null });
+  const { file } = words;
+  if (failure) return headline("stale", words.noAnswer, words.tryingAgain);
+  if (!stored.text.trim() && isUnchanged) return headline("rest", file.noneYet, file.beginHere);
+  const errorCount = validation?.faults.filter(({ severity }) => severity === "ERROR").length ?? 0;
+  if (errorCount > 0) return isUnchanged ? headline("bad", file.storedFileInvalid, file.lastValidStays) : headline("bad", file.errors(errorCount), file.cannotApplyYet);
+  if (isUnchanged) return headline("ok", file.inEffect, file.inEffectDetail);
+  if (!validation) return headline("rest", file.checking, file.notApplied);
+  return headline("rest", validation.changeCount > 0 ? file.changes(validation.changeCount) : file.onlyText, file.notApplied);
+}

@@ -1,0 +1,96 @@
+import type { Page, Show, ShowAlarm, Status } from "@aion/page";
+import { isActive, alarmText, describeAlarm } from "../model/alarms";
+import { escapeHidden } from "../model/safeText";
+import { sortThings, isRepeat, silentSince } from "../model/things";
+import { AlarmButtons, AlarmLine, AlarmLink, Priority, type AlarmCalls } from "../view/AlarmLine";
+import { Icon, type IconName } from "../view/Icon";
+import { useWords, type Words } from "../words";
+
+type HeadlineParts = [mark: IconName | null, strong: string, quiet: string];
+
+/**
+ * Returns the icon, title and detail of the headline. A raised alarm comes first, then rules that can't evaluate (`blind`), unchecked
+ * limits and inactive alarms. `hasAlarms` is whether the screen is configured to show alarms.
+ */
+function headlinePartsOf(show: Show, hasAlarms: boolean, now: number, words: Words): HeadlineParts {
+  const silentThings = show.items.filter(isRepeat).flatMap((repeat) => sortThings({ ...repeat, things: repeat.things.filter((thing) => silentSince(thing) !== null) }, now));
+  const detail = silentThings[0] ? words.alarms.sendsNoValues(escapeHidden(silentThings[0].name), silentThings.length - 1) : "";
+  const [firstAlarm] = show.alarms ?? [];
+  // `thing` is set if the alarm belongs to a tile or row, which already shows its details.
+  if (firstAlarm?.thing) return ["failed", words.screen.alarm(alarmText(firstAlarm, words), (show.raised ?? 1) - 1), detail];
+  if (firstAlarm) return ["failed", alarmText(firstAlarm, words), describeAlarm(firstAlarm, now, words)];
+  if (!hasAlarms) return [null, escapeHidden(show.title), detail];
+  if (!show.alarms || show.blind?.length) return ["stale", words.screen.alarmsUnknown, ""];
+  if (show.coverage?.some(({ checked, limits }) => checked < limits)) return ["stale", words.alarms.someLimitsUnchecked, detail];
+  if (show.inactive?.length) return ["waiting", words.alarms.noneActive, detail];
+  return [detail ? "stale" : "ok", words.screen.noAlarm, detail];
+}
+
+interface ScreenHeadlineProps {
+  page: Page;
+  status: Status;
+  show: Show | null;
+  hasAlarms: boolean;
+  calls: AlarmCalls;
+  now: number;
+}
+
+/**
+ * The headline of a dashboard ("screen"). While the connection is down, it reports the outage instead of alarms, because new alarms can't
+ * arrive.
+ */
+export function ScreenHeadline({ page, status, show, hasAlarms, calls, now }: ScreenHeadlineProps) {
+  const words = useWords();
+  const firstAlarm = status.online ? show?.alarms?.[0] : undefined;
+  const [mark, title, detail] = ((): HeadlineParts => {
+    if (!status.online && status.message) return ["stale", status.message, words.screen.asOf(words.format.eventTime(now - page.age()))];
+    return status.online && show ? headlinePartsOf(show, hasAlarms, now, words) : ["waiting", words.connecting, ""];
+  })();
+  // An alarm that belongs to a tile or row has its buttons there.
+  const standaloneAlarm = firstAlarm?.thing ? undefined : firstAlarm;
+  return (
+    <header>
+      <h1 className={mark ?? undefined}>
+        {mark && <Icon icon={mark} />}
+        <span>
+          <b aria-live="assertive"><AlarmLink alarm={firstAlarm}>{title}</AlarmLink></b>
+          {standaloneAlarm && <Priority alarm={standaloneAlarm} />} <span className="quiet">{detail}</span>
+        </span>
+      </h1>
+      {standaloneAlarm && <AlarmButtons key={standaloneAlarm.id} alarm={standaloneAlarm} calls={calls} />}
+    </header>
+  );
+}
+
+interface OtherAlarmsProps {
+  show: Show;
+  /** The alarms of the opened tile or row. */
+  openedAlarms: readonly ShowAlarm[];
+  calls: AlarmCalls;
+  isOnline: boolean;
+  now: number;
+}
+
+/**
+ * Lists the alarms that neither the headline nor a tile shows, and the rules that can't evaluate. Offline, it lists the last known ones.
+ */
+export function OtherAlarms({ show: { alarms = [], inactive = [], blind = [], unlisted = 0 }, openedAlarms, calls, isOnline, now }: OtherAlarmsProps) {
+  const words = useWords();
+  // While online, the headline shows the first alarm.
+  const others = [...openedAlarms, ...[...alarms.slice(isOnline ? 1 : 0), ...inactive].filter(({ thing }) => !thing)].sort((a, b) => Number(isActive(b)) - Number(isActive(a)));
+  if (others.length + blind.length === 0) return null;
+  return (
+    <ul className={isOnline ? "alarms" : "alarms quiet"}>
+      {blind.map(({ service, reason }) => (
+        <li key={service} className="alarm-line">
+          <Icon icon="warning" />
+          <p>{words.alarms.cannotEvaluate(service, escapeHidden(reason))}</p>
+        </li>
+      ))}
+      {others.map((alarm) => (
+        <AlarmLine key={alarm.id} alarm={alarm} calls={calls} isOnline={isOnline} now={now} />
+      ))}
+      {unlisted > 0 && <li className="quiet">{words.andMore(words.format.count(unlisted))}</li>}
+    </ul>
+  );
+}
