@@ -20,7 +20,9 @@ import java.util.stream.Stream;
  */
 public final class ConfigMapFiles {
 
-    /** Matches paths that can be encoded as a ConfigMap key, in which {@code ..} stands for {@code /}. */
+    /**
+     * Matches the paths that can be encoded as a ConfigMap key. A key can't contain a slash, so {@code ..} replaces it.
+     */
     private static final Pattern VALID_KEY_PATH = Pattern.compile("(?!.*\\.[./])[\\w./-]{1,200}");
 
     private ConfigMapFiles() {}
@@ -48,11 +50,14 @@ public final class ConfigMapFiles {
     }
 
     /**
-     * Returns services.yml and the files next to it whose names occur in its values. This is a text search, because
-     * only a running master can parse a services.yml that also configures workers. AION later ignores the files that it
-     * does not need.
+     * Returns the path of services.yml, and of each neighbouring file that it mentions. A mentioned folder adds the
+     * files in it.
+     *
+     * <p>This method searches the text instead of parsing it, because only a running master can parse a services.yml
+     * that also configures workers. The search may find too much, but AION ignores the files that it does not need.
      */
     private static List<String> paths(Path file) throws IOException {
+        // Strip the YAML comments, so that a file name in a comment does not count.
         String text = new String(TextEncoding.toUtf8(Files.readAllBytes(file)), StandardCharsets.UTF_8)
                 .replaceAll("(?m)(^|\\s)#.*", "");
         Path folder = file.resolveSibling(".");
@@ -60,8 +65,8 @@ public final class ConfigMapFiles {
         try (Stream<Path> entries = Files.list(folder)) {
             for (String name : entries.map(entry -> entry.getFileName().toString())
                     .flatMap(NamedFiles::normalize)
-                    // A file that is named after a secret probably contains it, so leave it out even if another value
-                    // mentions it.
+                    // A file that is named after a secret probably contains that secret. Leave the file out, even if
+                    // another value mentions its name.
                     .filter(name -> !text.contains("${secret:" + name + "}") || Files.isDirectory(folder.resolve(name)))
                     .sorted()
                     .toList()) {

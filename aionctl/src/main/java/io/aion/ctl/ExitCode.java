@@ -9,7 +9,9 @@ public enum ExitCode {
     UNREACHABLE(4, "AION, or a service of it, does not answer"),
     REFUSED(5, "not found, or refused: the token is missing, or the current state does not allow it"),
     FAILED(6, "AION failed, or gave an unexpected answer"),
+    /** The roll-out was rolled back. */
     TAKEN_BACK(7, "`rollout status`: the roll-out was stopped or undone"),
+    /** A part of the change is untested. */
     UNTRIED(
             8,
             "`try`: nothing differs, but some of the change was not tried; `rollout status`: the roll-out waits for kanban that try the change"),

@@ -29,8 +29,9 @@ public final class ServicesFileCheck {
     }
 
     /**
-     * Returns the error lines to print. Returns none if the file has only warnings, which {@code apply} prints, or if
-     * it may be meant for workers, because only a master can validate it.
+     * Returns the error lines to print. Returns an empty list if the file has only warnings, which {@code apply} prints
+     * later. Also returns an empty list if the file assigns microservices to nodes: a node may be a worker device, and
+     * only a running master can validate such a file.
      */
     static List<String> errorLines(Path file) throws IOException {
         byte[] content = TextEncoding.toUtf8(Files.readAllBytes(file));

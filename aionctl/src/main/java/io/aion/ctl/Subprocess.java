@@ -43,7 +43,10 @@ public record Subprocess(int code, String said) {
         }
     }
 
-    /** Returns the standard error of a nested aionctl, or rethrows its failure as a {@link CommandFailedException}. */
+    /**
+     * Returns the standard error of a program that is itself an aionctl. If that aionctl failed, throws its message and
+     * exit code as a {@link CommandFailedException}.
+     */
     public String stderrOrThrow() {
         if (code == 0) {
             return said;

@@ -47,6 +47,7 @@ public final class AionApi {
     private final ApiAddresses addresses;
     private final Supplier<String> token;
     private final int timeoutMillis;
+    /** Waits for slow modifying requests. Null if the normal timeout applies to them. */
     private final @Nullable SlowRequestWaiter waiter;
 
     /**
@@ -74,6 +75,7 @@ public final class AionApi {
      * client can't stream responses.
      */
     public AionApi forDevice(String device) {
+        // Encode "*" too, because the master would read it as "all workers".
         String proxyUrl = addresses.broker() + "/api/workers/" + escaped(device).replace("*", "%2A");
         return new AionApi(new ApiAddresses(proxyUrl, proxyUrl, proxyUrl), token, timeoutMillis, waiter);
     }
@@ -118,7 +120,10 @@ public final class AionApi {
         return addresses.broker();
     }
 
-    /** Gets a text. With {@code withToken}, the text includes the parts that require authorization. */
+    /**
+     * Sends a GET request, and returns the body. With {@code withToken}, the body includes the parts that require
+     * authorization.
+     */
     public String text(String path, boolean withToken) {
         return requireSuccess(getResponse(path, withToken)).body();
     }
@@ -239,7 +244,10 @@ public final class AionApi {
         }
     }
 
-    /** Returns whether the liveness probe responds with any status. Triples the timeout, because AION is busy. */
+    /**
+     * Returns whether the liveness probe responds with any status. Waits three times the normal timeout, because AION
+     * is busy with the slow request.
+     */
     private boolean isAlive(String path) {
         HttpURLConnection probe = open("GET", addresses.urlFor(path), "/actuator/health/liveness");
         probe.setReadTimeout(Math.clamp(3L * timeoutMillis, 1, Integer.MAX_VALUE));

@@ -1,6 +1,12 @@
 package io.aion.ctl.api;
 
-/** The base URLs of the service broker, status-kanban and kanban-replicator, without a trailing slash. */
+/**
+ * The base URLs of AION's services, without a trailing slash.
+ *
+ * @param broker the service broker, which manages services.yml and the instances
+ * @param status status-kanban, which serves the live status ({@code /api/board}) and accepts kanban to send
+ * @param log kanban-replicator, which serves the kanban log
+ */
 public record ApiAddresses(String broker, String status, String log) {
 
     public ApiAddresses {

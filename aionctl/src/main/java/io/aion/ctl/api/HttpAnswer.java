@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 public record HttpAnswer(int status, String body) {
 
     /**
-     * Returns the error message: the {@code detail} or {@code title} of an RFC 9457 problem, or else the status. For a
-     * plain text body, returns its first line.
+     * Returns the error message: the {@code detail} or {@code title} of an RFC 9457 problem, or else the status.
+     * Returns the first line of a plain text body, but only the status for an HTML page.
      */
     public String problem() {
         try {

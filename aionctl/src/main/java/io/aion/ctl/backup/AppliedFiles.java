@@ -28,7 +28,7 @@ record AppliedFiles(DeviceFolders device) {
         return files.reversed();
     }
 
-    /** Returns the newest valid file, because that one stays in effect while {@code services.yml} has an error. */
+    /** Returns the newest valid file. If {@code services.yml} has an error, the last valid revision stays in effect. */
     ServicesFile inEffect() throws IOException {
         for (Path revision : newestFirst()) {
             Optional<ServicesFile> file =
@@ -66,7 +66,8 @@ record AppliedFiles(DeviceFolders device) {
     }
 
     /**
-     * Treats a revision that a concurrent apply has deleted as empty. The backup later detects that apply and restarts.
+     * Reads a revision. Returns no bytes if a concurrent {@code apply} has deleted the file. The backup later detects
+     * that {@code apply}, and starts over.
      */
     private static byte[] read(Path revision) throws IOException {
         try {
@@ -77,14 +78,15 @@ record AppliedFiles(DeviceFolders device) {
     }
 
     /**
-     * Returns the paths under which the program store keeps one version of the archive folder: its manifest, its folder
-     * and each archive. A manifest line starts with the file's hash and ends with its name.
+     * Returns the paths of one version of the archive folder in the program store, where a master keeps the files for
+     * its workers. These are the version's manifest, its folder and each archive.
      */
     private List<Path> storedCopies(String id) throws IOException {
         Path programs = device.home().resolve("programs");
         Path manifest = programs.resolve("manifests", id);
         List<Path> copies = new ArrayList<>(List.of(manifest, programs.resolve("versions", id)));
         if (Files.exists(manifest)) {
+            // A manifest line starts with a file's hash and ends with its name. The store names each file by its hash.
             Files.readAllLines(manifest).stream()
                     .filter(line -> line.endsWith(ARCHIVE_SUFFIX))
                     .forEach(line -> copies.add(programs.resolve("files", line.split(" ", 2)[0])));

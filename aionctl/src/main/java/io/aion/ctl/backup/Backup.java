@@ -42,6 +42,7 @@ public final class Backup {
 
     private final DeviceFolders device;
     private final ZipOutputStream zip;
+    /** The permissions and modification time, or the link target, of each entry, by entry name. */
     private final Map<String, Json> attributes = new LinkedHashMap<>();
     private final List<String> omitted =
             new ArrayList<>(List.of("kanban that wait or are dead", "the files of kanban in Data, and the cache"));
@@ -66,8 +67,8 @@ public final class Backup {
      * Writes a backup, and closes {@code out}.
      *
      * @return readable descriptions of what the backup omits
-     * @throws CommandFailedException with {@link ExitCode#REFUSED} if services.yml was applied meanwhile, because the file, programs
-     *     and state might then be inconsistent
+     * @throws CommandFailedException with {@link ExitCode#REFUSED} if a new services.yml was applied during the backup,
+     *     because the saved file, programs and state might not match
      */
     public static List<String> write(
             DeviceFolders device, OutputStream out, String passphrase, boolean withLog, Instant now)
@@ -76,7 +77,8 @@ public final class Backup {
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         AppliedFiles applied = new AppliedFiles(device);
         try (ZipOutputStream zip = new ZipOutputStream(BackupFormat.encrypting(out, passphrase))) {
-            // Read this after the key derivation, which takes seconds. An apply during that time is harmless.
+            // List the revisions only after the key derivation, which takes seconds. A services.yml that is applied
+            // during the derivation does no harm, because nothing has been copied yet.
             List<Path> before = applied.newestFirst();
             zip.setLevel(Deflater.BEST_SPEED);
             Backup backup = new Backup(device, zip);
@@ -96,8 +98,9 @@ public final class Backup {
         Optional<URI> redis = device.ownServer("redis");
         Optional<URI> store = device.ownServer("mongodb").filter(_ -> withLog);
         Map<String, Path> parts = new LinkedHashMap<>();
-        // Add the home's parts last. For the systemd service, a restore merges the services folder into the home's
-        // config folder, and the home's services.yml, which is the one in effect, must overwrite the other.
+        // Add the parts in the home last. For the systemd service, a restore merges the services folder into the home's
+        // config folder. Both folders may have a services.yml. The one in the home is in effect, so it must be
+        // extracted last.
         DeviceParts.select(device, omitted::add).stream()
                 .filter(this::isIncluded)
                 .sorted(Comparator.comparing(part -> part.startsWith(device.home())))
@@ -143,8 +146,8 @@ public final class Backup {
     }
 
     /**
-     * Returns the permissions of the parts' parent folders, by entry name. Stops at a root such as {@code home/}, whose
-     * name ends with a slash.
+     * Returns the permissions of the folders above the parts, by entry name. Stops at a root such as {@code home/},
+     * which is recognized by the trailing slash of its entry name.
      */
     private Json parentModes(Collection<Path> parts) throws IOException {
         Map<String, Json> modes = new LinkedHashMap<>();
@@ -161,8 +164,9 @@ public final class Backup {
     }
 
     /**
-     * Returns whether to back up a path. An unreadable file is skipped with a note, since AION can't use it either. An
-     * unreadable file in the {@code Data} folder fails the backup instead, because it holds a microservice's state.
+     * Returns whether to back up a path. An unreadable file is skipped and noted as an omission, because AION can't use
+     * it either. The exception is the {@code Data} folder, which holds the microservices' state: an unreadable file
+     * there is included, so that the backup fails.
      */
     private boolean isIncluded(Path path) {
         if (Files.exists(path)

@@ -26,7 +26,11 @@ public final class BackupFolder {
         String writeTo(OutputStream out) throws IOException;
     }
 
-    /** Creates a view of the backups in the folder whose file names start with {@code device}, which includes its ID. */
+    /**
+     * Creates a view of one device's backups in a folder.
+     *
+     * @param device the device's name including its id, with which each file name starts
+     */
     public BackupFolder(Path folder, String device) {
         this.folder = folder;
         prefix = (device + "-").replaceAll("[^\\w.-]", "_");
@@ -48,7 +52,7 @@ public final class BackupFolder {
     }
 
     /**
-     * Writes the content, and starts over if services.yml was applied meanwhile. The content reports that as
+     * Writes the content. Starts over if a new services.yml was applied during the backup, which the content reports as
      * {@link ExitCode#REFUSED}.
      */
     private static String writeWithRetry(Path file, Content content) throws IOException {
@@ -70,10 +74,11 @@ public final class BackupFolder {
     }
 
     /**
-     * Deletes partial files, and all but the newest {@code count} backups. Always keeps {@code written}, even if a
-     * wrong clock makes it look old.
+     * Deletes partial files, and old backups until {@code count} remain. Always keeps {@code written}, even if a wrong
+     * clock makes it look old.
      */
     public void prune(int count, Path written) throws IOException {
+        // Start at 1 to count the latest backup.
         int kept = 1;
         for (Path file : DeviceFolders.entries(folder).reversed()) {
             String name = file.getFileName().toString();

@@ -29,7 +29,7 @@ import javax.crypto.spec.PBEKeySpec;
  */
 final class BackupFormat {
 
-    /** Increase this format version when an older AION could no longer restore a backup. */
+    /** The version line. Increase its number when a change of format keeps an older AION from restoring a backup. */
     private static final byte[] FIRST_LINE = "AION backup 1\n".getBytes(UTF_8);
 
     /**
@@ -44,7 +44,7 @@ final class BackupFormat {
      */
     static final String ATTRIBUTES = "files.json";
 
-    /** The number of PBKDF2 iterations that OWASP recommends. */
+    /** The number that OWASP recommends. */
     private static final int ITERATIONS = 600_000;
 
     private static final int SALT_BYTES = 16;
@@ -104,6 +104,7 @@ final class BackupFormat {
         return !ownVersion().isEmpty() && Arrays.compare(numbers(version), numbers(ownVersion())) > 0;
     }
 
+    /** Returns the major, minor and patch number of a version. */
     private static long[] numbers(String version) {
         return Pattern.compile("\\d+")
                 .matcher(version)

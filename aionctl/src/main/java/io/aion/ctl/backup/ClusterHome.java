@@ -39,8 +39,8 @@ final class ClusterHome {
 
     /**
      * Gives the group the owner's permissions, because a microservice runs as its image's user, with AION's group.
-     * Skips links, the data-sweeper's state, and files that this process's user (the owner of {@code /proc/self}) does
-     * not own.
+     * Skips links, the data-sweeper's state, and the files of other users. The owner of {@code /proc/self} is the
+     * current user.
      */
     private static void shareWithGroup(Path home, Path file) throws IOException {
         if (Files.isSymbolicLink(file)
@@ -49,6 +49,7 @@ final class ClusterHome {
             return;
         }
         int mode = (int) Files.getAttribute(file, "unix:mode", NOFOLLOW_LINKS);
+        // Copy the owner's bits to the group. The setgid bit makes new files in a folder inherit its group.
         Files.setAttribute(
                 file, "unix:mode", mode | ((mode & OWNER_BITS) >> 3) | (Files.isDirectory(file) ? SETGID_BIT : 0));
     }

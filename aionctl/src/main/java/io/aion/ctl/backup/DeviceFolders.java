@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  */
 public record DeviceFolders(Path home, Path servers, Path services, Path settings, Optional<Cluster> cluster) {
 
+    /** The entry name of the settings file in a backup. */
     static final String SETTINGS = "settings/aion.properties";
 
     /** The namespace in AION's Redis keys outside Kubernetes, and in every backup. */
@@ -94,9 +95,11 @@ public record DeviceFolders(Path home, Path servers, Path services, Path setting
     }
 
     /**
-     * Returns a file's entry name in a backup. The name starts with {@code home/}, with {@code services/}, or with
-     * {@code elsewhere/} and the absolute path. Under systemd, where {@code servers} is inside the home, a services
-     * folder outside the home keeps its absolute path, because the settings refer to it.
+     * Returns a file's entry name in a backup. A file in the home gets the prefix {@code home/}, and a file in the
+     * services folder the prefix {@code services/}. Any other file gets {@code elsewhere/} and its absolute path.
+     *
+     * <p>Under systemd, where {@code servers} is inside the home, a services folder outside the home counts as
+     * elsewhere. It must be restored to the same absolute path, because the settings file refers to that path.
      */
     String name(Path file) {
         if (file.startsWith(home)) {
@@ -120,7 +123,7 @@ public record DeviceFolders(Path home, Path servers, Path services, Path setting
                 || Stream.of(name.split("/", -1)).anyMatch(Set.of("", ".", "..")::contains)) {
             throw new IOException("'" + name + "' is not the name of a file in a backup");
         }
-        // On Kubernetes, set aside the files with absolute paths and the embedded database (Backup.STORE).
+        // Pods use neither files outside the home nor the embedded log store, so set those aside.
         boolean unused = cluster.isPresent() && (name.startsWith("elsewhere/") || name.startsWith(Backup.STORE));
         return unused ? home.resolve(UNUSED, name) : root.resolve(segments[1]);
     }
@@ -151,6 +154,7 @@ public record DeviceFolders(Path home, Path servers, Path services, Path setting
         }
     }
 
+    /** Returns a value from a properties file, or an empty string if the file or the key is missing. */
     static String property(Path file, String key) throws IOException {
         Properties properties = new Properties();
         try (InputStream in = Files.newInputStream(file)) {

@@ -24,8 +24,8 @@ final class DeviceParts {
     static final String REPLACED = ".before-restore-";
 
     /**
-     * Entries of the home that are skipped or only partly backed up. All others are included, so that a new folder
-     * can't be forgotten.
+     * The entries of the home that are skipped, or only partly backed up. All other entries that are not hidden are
+     * included, so that a folder that AION adds later is not forgotten.
      */
     private static final Set<String> SKIPPED_ENTRIES = Set.of(
             "Data",
@@ -95,7 +95,7 @@ final class DeviceParts {
 
     /**
      * Returns the SQLite files that built-in connectors (ready-mades) are configured to use. Reports a missing file as
-     * omitted, unless its microservice is assigned to a node and so may run on another machine.
+     * an omission, except for a microservice with a {@code targetNode}, which may run on another machine.
      */
     private static List<Path> databases(DeviceFolders device, Consumer<String> omitted) throws IOException {
         ServicesFile file = new AppliedFiles(device).inEffect();
@@ -123,6 +123,7 @@ final class DeviceParts {
         return found;
     }
 
+    /** Returns the environment variables of an instance, which its database URL may refer to. */
     private static Map<String, String> variables(
             DeviceFolders device, ServicesFile file, Microservice service, int number) {
         Map<String, String> variables = new HashMap<>(Map.of(

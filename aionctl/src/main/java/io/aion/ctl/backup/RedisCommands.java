@@ -43,6 +43,7 @@ final class RedisCommands {
             List<String> words = new ArrayList<>();
             while (words.size() < count) {
                 words.add(new String(in.readNBytes(readLength(in)), ISO_8859_1));
+                // Skip the CRLF that ends each string.
                 in.skipNBytes(2);
             }
             add(words.get(0), words.get(1), words.subList(2, count));

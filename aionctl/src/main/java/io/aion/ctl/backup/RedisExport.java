@@ -16,15 +16,18 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Exports the content of Redis as commands. Every Redis version can load them as {@code appendonly.aof}, whereas an RDB
- * dump can't be loaded by an older version. Reads in small pages, because each command blocks other clients.
+ * Exports the content of Redis as commands. Every Redis version can load them as {@code appendonly.aof}, whereas an
+ * older version can't load a newer RDB dump. Reads in small pages, because each command blocks other clients.
  */
 final class RedisExport {
 
     private static final int TIMEOUT_MILLIS = 120_000;
     private static final String PAGE_SIZE = "32";
 
-    /** k3s rejects a new pod's connections until its network policies include the pod. */
+    /**
+     * How long a pod retries to connect. k3s rejects a new pod's connections until its network policies include the
+     * pod.
+     */
     private static final Duration POD_CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
     private final Jedis redis;
@@ -96,7 +99,8 @@ final class RedisExport {
                 }
             }
         });
-        // Chained rules store their states together, so read all states in one transaction.
+        // Rules that feed each other save their states together. Read all states in one transaction, so that they
+        // match.
         send("MULTI");
         rules.forEach(key -> send("HGETALL", key));
         List<?> states = (List<?>) send("EXEC");
@@ -127,8 +131,8 @@ final class RedisExport {
     }
 
     /**
-     * Exports a stream in pages. In a range, {@code -} and {@code +} are the two ends, and {@code (ID} excludes that
-     * id.
+     * Exports a stream in pages. In Redis's range syntax, {@code -} is the first entry, {@code +} is the last, and
+     * {@code (ID} starts after that id.
      */
     private void addStream(String key) throws IOException {
         String from = "-";
@@ -160,6 +164,7 @@ final class RedisExport {
         out.add("SELECT", database, List.of());
     }
 
+    /** Repeats a SCAN-style command, and passes each page to the handler. The cursor 0 marks both start and end. */
     private void scan(List<String> command, PageHandler page) throws IOException {
         String cursor = "0";
         do {

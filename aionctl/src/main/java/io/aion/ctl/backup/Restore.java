@@ -45,7 +45,6 @@ public final class Restore {
 
     private Json header = Json.NULL;
     private Json attributes = Json.NULL;
-    /** The unpacked size of the backup. */
     private long bytes;
 
     private interface EntryReader {
@@ -79,7 +78,6 @@ public final class Restore {
         return restore;
     }
 
-    /** Returns the time at which the backup was made. */
     public Instant madeAt() {
         return Instant.parse(header.text("at"));
     }
@@ -106,7 +104,8 @@ public final class Restore {
         if (device.cluster().isPresent()) {
             ClusterHome.prepare(device.home(), parts);
         } else if (parts.contains(device.path(Backup.REDIS))) {
-            // Select the packaged Redis, because a Redis in a container would not read the restored folder.
+            // The file "provider" records where each server comes from, with Redis under the key "servers". Select the
+            // Redis of the system's packages, because a Redis in a container would not read the restored folder.
             Path provider = device.servers().resolve("provider");
             String others =
                     Files.exists(provider) ? Files.readString(provider).replaceAll("(?m)^servers=.*\n", "") : "";
@@ -210,9 +209,9 @@ public final class Restore {
     }
 
     /**
-     * Moves the existing parts aside, together with SQLite's journal files, and returns their new paths. It also moves
-     * this home's state files that the backup lacks, so that this machine's key and state do not mix with the restored
-     * ones.
+     * Moves the existing parts aside, together with SQLite's journal files, and returns their new paths. Also moves
+     * aside the parts of this home that the backup lacks, so that this machine's own key and state do not mix with the
+     * restored ones.
      */
     private List<Path> renameExisting(String suffix) throws IOException {
         Set<Path> old = new TreeSet<>(parts);

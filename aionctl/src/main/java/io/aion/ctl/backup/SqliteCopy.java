@@ -51,7 +51,7 @@ final class SqliteCopy {
                 "org.sqlite.tmpdir",
                 Files.createDirectories(home.resolve(".sqlite"), Restore.PRIVATE_FOLDER)
                         .toString());
-        // Avoid /tmp, which may be held in memory.
+        // Use /var/tmp, because /tmp may be held in memory.
         Path copy = Files.createTempFile(Path.of("/var/tmp"), "aion-", ".db");
         try (SQLiteConnection source = JDBC.createConnection(JDBC.PREFIX + database.toUri(), new Properties());
                 Statement statement = source.createStatement()) {

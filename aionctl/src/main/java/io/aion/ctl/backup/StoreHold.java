@@ -12,12 +12,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Puts the embedded store into append-only mode, so that a sequential copy of its file is consistent. Encodes this
- * single MongoDB command by hand, to avoid depending on a driver.
+ * Holds the file of AION's embedded log store in append-only mode, so that a sequential copy of the file is consistent.
+ * The store speaks MongoDB's protocol. This class encodes the one command by hand, to avoid depending on a driver.
  */
 final class StoreHold {
 
     private static final int TIMEOUT_MILLIS = 120_000;
+    /** The opcode of a command in MongoDB's wire protocol. */
     private static final int OP_MSG = 2013;
 
     /** The BSON elements of {@code {holdFile: true, $db: "admin"}}. */
@@ -46,6 +47,7 @@ final class StoreHold {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             // The reply starts with its total length, in little-endian order.
             byte[] answer = in.readNBytes(Integer.reverseBytes(in.readInt()) - Integer.BYTES);
+            // A successful reply has a field called "held". Searching for that name avoids parsing BSON.
             if (!new String(answer, UTF_8).contains("held")) {
                 throw new IOException("it refuses");
             }

@@ -70,6 +70,7 @@ public record BackupPod(Kubectl kubectl) {
      * @throws CommandFailedException if AION is running, or the restore fails
      */
     public String restore(String passphrase, Path file, OutputStream out) throws IOException {
+        // Refuse while any pod runs: AION's own pods have the first label, and the microservices' pods the second.
         for (String label : List.of("part-of", "managed-by")) {
             if (!kubectl.run(
                             "",
@@ -130,8 +131,8 @@ public record BackupPod(Kubectl kubectl) {
                         JsonWriter.line(container.at("imagePullPolicy")),
                         JsonWriter.line(container.at("securityContext"))))
                 .fields());
-        // The inherited affinity requires a pod with this label. While AION is stopped, this pod can be scheduled only
-        // if it has the label itself.
+        // The inherited affinity requires a node that runs a pod with the label aion.io/claim. While AION is stopped,
+        // no such pod exists, so the new pod can be scheduled only if it has that label itself.
         Json claim = home.fields().get("persistentVolumeClaim");
         Json labels = new Json.Obj(claim == null ? Map.of() : Map.of("aion.io/claim", claim.at("claimName")));
         return """

@@ -52,8 +52,8 @@ public final class CommandAliases {
             "configmaps", "file");
 
     /**
-     * Maps commands of kubectl, docker and systemctl to aionctl's. A modifying command is listed only if it means
-     * exactly the same here. {@code UsageAdvice} has hints for the others.
+     * Maps commands of kubectl, docker and systemctl to aionctl's. A modifying command is listed only if aionctl has an
+     * exact equivalent. {@code UsageAdvice} has hints for the others.
      */
     private static final Map<String, String> COMMANDS = Map.ofEntries(
             entry("ps", "get services"),
@@ -105,7 +105,7 @@ public final class CommandAliases {
             case "get" -> rewriteGet(words);
             case "apply", "diff" -> addFileOption(words);
             case "explain", "logs", "restart" -> {
-                // Accept a kind before the name, as `describe service NAME` does.
+                // Drop the kind before the name: `logs service NAME` becomes `logs NAME`.
                 if (words.size() > 2 && isService(words.get(1)) && !words.get(2).startsWith("-")) {
                     words.remove(1);
                 }
@@ -126,6 +126,7 @@ public final class CommandAliases {
                 && words.stream().allMatch(word -> word.matches("[^-].*|-|-f.*|--file.*|-h|--help|-V|--version"))) {
             return;
         }
+        // Try a two-word alias before a one-word alias.
         for (int length = Math.min(2, words.size()); length > 0; length--) {
             String canonical = COMMANDS.get(String.join(" ", words.subList(0, length)));
             if (canonical != null) {

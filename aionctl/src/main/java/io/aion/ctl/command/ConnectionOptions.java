@@ -97,6 +97,7 @@ public final class ConnectionOptions {
     private String token(Env env) {
         Path home = Path.of(firstSet(null, env.variable("AION_HOME"), DEFAULT_HOME));
         String fromEnv = env.variable("AION_TOKEN_FILE");
+        // The option takes precedence over the variable, and the variable over the default in the home.
         Path file = tokenFile != null ? tokenFile : fromEnv.isEmpty() ? home.resolve("token") : Path.of(fromEnv);
         try {
             return TextEncoding.text(Files.readAllBytes(file)).strip();
@@ -107,6 +108,7 @@ public final class ConnectionOptions {
         }
     }
 
+    /** Returns the option if it was given, else the variable if it is not empty, else the fallback. */
     private static String firstSet(@Nullable String option, String variable, String fallback) {
         return Objects.requireNonNullElse(option, variable.isEmpty() ? fallback : variable);
     }

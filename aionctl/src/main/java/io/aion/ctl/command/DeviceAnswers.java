@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * The responses of a master and all its workers to one request. The master queries the workers in parallel.
  *
- * @param all the responses, each with {@code device}, {@code status} and {@code body}, and the master's first; empty if
- *     there are no workers
+ * @param all the responses, each with the fields {@code device}, {@code status} and {@code body}. The master's comes
+ *     first. Empty if there are no workers
  * @param failure the reason why the workers could not be queried at all, or an empty string
  */
 public record DeviceAnswers(List<Json> all, String failure) {
@@ -56,8 +56,8 @@ public record DeviceAnswers(List<Json> all, String failure) {
     }
 
     /**
-     * Runs a call for a dead-lettered or unrouted kanban (message) on the selected device. If the master does not have
-     * the kanban, repeats the call on the worker that has it.
+     * Runs a call for a dead-lettered or unrouted kanban on the selected device. If no device is selected and the
+     * master does not have the kanban, repeats the call on the worker that has it.
      *
      * @param path the API path of the kanban, used to find that worker
      * @throws CommandFailedException if no device has the kanban, or several workers have one with that id
@@ -87,12 +87,12 @@ public record DeviceAnswers(List<Json> all, String failure) {
         return all.isEmpty();
     }
 
-    /** Returns the successful responses. */
+    /** Returns the responses with the status 200. */
     public Stream<Json> found() {
         return all.stream().filter(answer -> answer.at("status").number(0) == OK);
     }
 
-    /** Returns whether a device failed to respond with either 200 or 404. */
+    /** Returns whether a device gave no usable response, that is, neither 200 nor 404. */
     public static boolean isMissing(Json answer) {
         double status = answer.at("status").number(0);
         return status != OK && status != NOT_FOUND;
@@ -129,7 +129,7 @@ public record DeviceAnswers(List<Json> all, String failure) {
                 + HealthText.lastKnown(answer));
     }
 
-    /** Returns the items of the lists that the devices answered with, each with its {@code device}. */
+    /** Concatenates the lists in the successful responses, and adds the field {@code device} to each item. */
     public Stream<Json> items() {
         return found().flatMap(
                         answer -> answer.items("body").stream().map(item -> item.with("device", answer.at("device"))));

@@ -53,7 +53,7 @@ public final class InputFile {
         }
     }
 
-    /** Describes an I/O error. The messages of the first two exceptions contain only the file name. */
+    /** Describes an I/O error. Two exceptions get their own text, because their messages contain only the file name. */
     private static String reason(IOException e) {
         return switch (e) {
             case NoSuchFileException none -> "there is no such file";

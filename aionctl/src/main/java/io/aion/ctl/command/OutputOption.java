@@ -32,7 +32,10 @@ public final class OutputOption {
         env.out().flush();
     }
 
-    /** Formats a response, with a final line break. With {@code stream}, JSON is written on a single line. */
+    /**
+     * Formats a response, with a final line break. With {@code stream}, more responses follow, so JSON is written on a
+     * single line, and YAML starts with a document separator.
+     */
     String render(Env env, Json answer, IntFunction<List<String>> table, boolean stream) {
         return switch (format) {
             case json -> (stream ? JsonWriter.line(answer) : JsonWriter.indented(answer)) + "\n";

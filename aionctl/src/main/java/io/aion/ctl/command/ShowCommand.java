@@ -62,8 +62,8 @@ public abstract class ShowCommand extends AionCommand {
     }
 
     /**
-     * Returns one line per item for watch mode without a terminal, which prints only lines that have changed. If the
-     * list is empty, the full output is printed each time.
+     * Returns one line per item. In watch mode without a terminal, only the changed lines of this list are printed. If
+     * the list is empty, which is the default, the full output is printed each time.
      */
     public List<String> watchLines(Json answer) {
         return List.of();
@@ -81,6 +81,7 @@ public abstract class ShowCommand extends AionCommand {
             return ExitCode.OK;
         }
         long deadline = forTime == null ? Long.MAX_VALUE : System.nanoTime() + forTime.toNanos();
+        // Repeat until the deadline, or until standard output is closed, for example by `head`.
         do {
             refresh(api);
         } while (!env().out().checkError() && Pause.sleep(deadline, every));

@@ -17,6 +17,7 @@ public final class TimeArguments {
      * @throws CommandFailedException if the text is neither
      */
     public static Instant parse(String option, String text, Instant now) {
+        // The text is an age if it passes the validation rule for time spans.
         if (TimeSpans.RULE.problem(text).isEmpty()) {
             return now.minus(TimeSpans.read(text));
         }

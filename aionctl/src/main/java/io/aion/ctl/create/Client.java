@@ -16,7 +16,7 @@ record Client(Path folder, String version) {
     /** The version file. It is written last, so a folder without it is incomplete. */
     private static final String VERSION = "VERSION";
 
-    /** Finds a language's library below the folder {@code clients}. */
+    /** Finds a language's library below {@code clients}. Returns empty if it is missing or incomplete. */
     static Optional<Client> find(Path clients, Language language) {
         Path folder = clients.resolve(language.label());
         try {

@@ -6,7 +6,9 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Builds one language's client in a clone of AION, so that nobody has to run {@code make clients} first. */
+/**
+ * Builds one language's client library in a Git clone of AION, so that nobody has to run {@code make clients} first.
+ */
 final class ClientBuild {
 
     private ClientBuild() {}

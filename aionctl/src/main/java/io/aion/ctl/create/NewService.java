@@ -109,7 +109,10 @@ public final class NewService {
         return new GeneratedService(folder, services.file(), services.write(name, entry) ? List.of() : entry, false);
     }
 
-    /** Returns whether the clients' folder belongs to a clone of AION rather than to an installed package. */
+    /**
+     * Returns whether the folder of the client libraries belongs to a Git clone of AION, and not to an installed
+     * package.
+     */
     public static boolean inClone(String clients) {
         return ClientBuild.isPossible(clients);
     }

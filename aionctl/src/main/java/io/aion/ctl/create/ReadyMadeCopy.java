@@ -45,6 +45,7 @@ final class ReadyMadeCopy {
         all.put("from", from);
         Map<String, String> files = Template.render("ready-made", aionDir, all);
         addSources(aionDir.resolve(FOLDER).resolve(from), "", files);
+        // The folder "readymade" holds the Python code that all connectors share.
         addSources(aionDir.resolve(FOLDER).resolve("readymade"), "readymade/", files);
         files.put(placeholders.get("snake") + "_service.py", files.remove("main.py"));
         return files;

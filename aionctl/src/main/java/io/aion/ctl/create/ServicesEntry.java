@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 /** Adds a new microservice's entry to the services.yml in a folder. */
 final class ServicesEntry {
 
-    /** Starts the microservice with AION, so that no kanban has to wait minutes for its first-time setup. */
+    /**
+     * The line that starts a microservice together with AION. Otherwise its first kanban would have to wait minutes for
+     * the first-time setup.
+     */
     static final String STARTUP = "  startup: yes";
 
     private final Path file;

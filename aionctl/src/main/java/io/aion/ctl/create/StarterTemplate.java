@@ -73,7 +73,10 @@ enum StarterTemplate {
         return installDir(clients, example);
     }
 
-    /** Returns AION's installation folder, if it contains the subfolder {@code needed}. */
+    /**
+     * Returns AION's installation folder, if it contains {@code needed}. The installation folder is two levels above
+     * the clients' folder in a clone, and one level above in the package.
+     */
     static Optional<Path> installDir(String clients, String needed) {
         return Stream.of("../..", "..")
                 .map(up -> Path.of(clients).toAbsolutePath().resolve(up).normalize())

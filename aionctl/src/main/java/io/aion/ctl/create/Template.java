@@ -10,8 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Renders the files of a new microservice. The resource folder {@code new} has a subfolder for each template. Its index
- * {@code files} lists a source and a target path per line. Sources are in that subfolder or in AION's installation.
+ * Renders the files of a new microservice. The resource folder {@code new} has a subfolder for each template. In that
+ * subfolder, the index file {@code files} lists a source path and a target path per line. A source is in the same
+ * subfolder, or in AION's installation.
  */
 final class Template {
 

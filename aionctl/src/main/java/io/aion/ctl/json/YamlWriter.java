@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** Serializes {@link Json} as YAML. Ambiguous strings get JSON quoting, which is also valid YAML. */
 public final class YamlWriter {
 
-    /** Strings that need no quotes in YAML 1.1 and 1.2, unless they match {@link #KEYWORD}. */
+    /** Matches the strings that need no quotes in YAML 1.1 and 1.2, unless they also match {@link #KEYWORD}. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z_/][A-Za-z0-9_./ -]*(?<! )");
 
     private static final Pattern KEYWORD = Pattern.compile("(?i)y|n|yes|no|on|off|true|false|null|inf|nan");
@@ -67,6 +67,7 @@ public final class YamlWriter {
         }
     }
 
+    /** Formats a scalar, or an empty object or array. */
     private static String scalar(Json json) {
         return switch (json) {
             case Json.Text text -> quoteIfNeeded(text.value());

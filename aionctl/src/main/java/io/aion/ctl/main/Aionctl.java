@@ -23,6 +23,7 @@ public final class Aionctl {
         HeapWatch.start();
         PrintStream out = utf8(FileDescriptor.out);
         PrintStream err = utf8(FileDescriptor.err);
+        // The file descriptors 0, 1 and 2 are standard input, output and error.
         Env env = new Env(
                 System.in,
                 out,

@@ -18,7 +18,8 @@ final class CommandGroup implements Runnable {
     /**
      * Creates a group.
      *
-     * @param aliases further subcommands that {@code CommandAliases} translates, to list in the error message
+     * @param aliases extra subcommand names for the error message. They are not registered, because
+     *     {@code CommandAliases} translates them
      */
     static CommandSpec of(String description, String... aliases) {
         CommandSpec spec = new CommandGroup(List.of(aliases)).spec;

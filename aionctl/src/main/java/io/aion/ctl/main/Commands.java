@@ -79,7 +79,7 @@ public final class Commands {
 
     private static final int HELP_WIDTH = 100;
 
-    /** The replacement character that Java substitutes for an undecodable byte. */
+    /** The character that Java substitutes for an undecodable byte. */
     private static final char UNREADABLE = '\uFFFD';
 
     private static final List<String> NAMES = List.of(

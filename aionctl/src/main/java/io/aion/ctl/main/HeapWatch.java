@@ -3,8 +3,9 @@ package io.aion.ctl.main;
 import java.time.Duration;
 
 /**
- * Triggers garbage collections to keep a long-running command small. The serial collector would let the old generation
- * grow to the heap limit, a quarter of the machine's memory. A lower limit would break dry runs with large kanban.
+ * Triggers garbage collections to limit the memory of a long-running command. The serial collector would let the old
+ * generation grow to the heap limit, which is a quarter of the machine's memory. A lower limit would break dry runs
+ * with large kanban.
  */
 final class HeapWatch {
 

@@ -19,11 +19,13 @@ record NamespaceOption(Env env, List<String> rest) {
         for (int i = 0; i < args.length; i++) {
             String[] option = args[i].split("=", 2);
             boolean attached = option.length == 2;
+            // The value follows "=", or is the next argument.
             String value = attached ? option[1] : i + 1 < args.length ? args[i + 1] : "";
             boolean isNamespace =
                     option[0].equals("--namespace") || (option[0].equals("-n") && (i == 0 || !value.matches("\\d+")));
             if (isNamespace && value.matches("[a-z0-9][a-z0-9-]*") && !rest.contains("--")) {
                 variables.put(Kubectl.NAMESPACE, value);
+                // Skip the value if it is a separate argument.
                 i += attached ? 0 : 1;
             } else {
                 rest.add(args[i]);

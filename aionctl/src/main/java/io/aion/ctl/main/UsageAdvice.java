@@ -91,7 +91,7 @@ final class UsageAdvice {
     private static final String TIMES_HINT = "the page Logs (aionctl web) shows the time of each line";
     private static final String NAMESPACE_HINT = "write a namespace behind it, such as prj";
 
-    /** Hints for options of those tools. A key is an option, optionally preceded by its command. */
+    /** Hints for options of kubectl, docker and journalctl. A key is an option, optionally preceded by its command. */
     private static final Map<String, String> OPTIONS = Map.of(
             "logs --timestamps", TIMES_HINT,
             "logs -t", TIMES_HINT,
@@ -112,6 +112,7 @@ final class UsageAdvice {
             return List.of("aionctl: " + error.getMessage(), help);
         }
         String word = unmatched.getUnmatched().getFirst();
+        // The parent commands without "aionctl", such as "get ". Empty at the top level.
         String prefix = (command.qualifiedName() + " ").substring("aionctl ".length());
         if (word.startsWith("-")) {
             String option = word.replaceFirst("=.*", "");
@@ -137,7 +138,7 @@ final class UsageAdvice {
                 .orElse(List.of("aionctl: " + problem, otherwise));
     }
 
-    /** Returns the word that the user has probably misspelt or abbreviated. */
+    /** Returns the word that the user has probably misspelt, or abbreviated to at least three letters. */
     private static Optional<String> nearest(String input, Collection<String> words) {
         return Spelling.nearest(input, words)
                 .or(() -> words.stream()

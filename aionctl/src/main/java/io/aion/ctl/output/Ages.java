@@ -25,6 +25,7 @@ public final class Ages {
     /** Extracts {@code HH:mm:ss.SSS} from an ISO 8601 time, without zone conversion. Returns other input unchanged. */
     public static String timeOfDay(String iso) {
         int time = iso.indexOf('T');
+        // The "T" and the 12 characters of HH:mm:ss.SSS add up to 13.
         return time >= 0 && iso.length() >= time + 13 ? iso.substring(time + 1, time + 13) : iso;
     }
 
@@ -40,14 +41,15 @@ public final class Ages {
     }
 
     /**
-     * Formats a duration in the largest unit that gives at least 2, or else in seconds: {@code 119s}, {@code 2m},
-     * {@code 47h}, {@code 2d}.
+     * Formats a duration in the largest unit in which it is at least 2, rounded down. For example: {@code 119s},
+     * {@code 2m}, {@code 47h}, {@code 2d}.
      */
     public static String of(Duration duration) {
         long seconds = Math.max(0, duration.toSeconds());
         if (seconds < 120) {
             return seconds + "s";
         }
+        // 7,200 s are two hours, and 172,800 s are two days.
         return seconds < 7_200
                 ? seconds / 60 + "m"
                 : seconds < 172_800 ? seconds / 3_600 + "h" : seconds / 86_400 + "d";

@@ -3,6 +3,7 @@ package io.aion.ctl.output;
 /** Measures the width of text in a terminal. Chinese, Japanese and Korean characters and emoji take two columns. */
 final class Columns {
 
+    /** The first and last code point of each range of characters that take two columns. */
     private static final int[][] WIDE = {
         {0x1100, 0x115F},
         {0x2E80, 0x303E},

@@ -108,8 +108,8 @@ public final class CycleText {
     }
 
     /**
-     * Describes a cause as the words that follow a number of late cycles. The {@code rival} is the busiest other
-     * program.
+     * Describes a cause so that it can follow a number of late cycles, as in "12 waited in the queue". The JSON field
+     * "rival" names the busiest other program.
      */
     private static String causeText(String code, Json cycle) {
         String rival = cycle.text("rival");
@@ -135,6 +135,7 @@ public final class CycleText {
                         + " state a longer one.";
             case "standstill" -> "Look in its logs whether it ended or hung, and whether a next queue was full.";
             case "core" -> "Give it a core of its own, or run the other program on another device.";
+            // The remaining cause is "collector".
             default -> "Allocate less in each cycle, or choose a collector with shorter pauses, such as -XX:+UseZGC.";
         };
     }

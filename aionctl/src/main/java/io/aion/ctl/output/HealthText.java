@@ -68,14 +68,16 @@ public final class HealthText {
     public static int rank(Json worker) {
         String severity = isUnreachable(worker) ? "away" : worker.text("health", "severity");
         int rank = List.of("bad", "warn", "away").indexOf(severity);
-        // Workers without their current configuration rank after the three severities, and before the healthy ones.
+        // Workers without their current configuration get rank 3: after the three severities, and before the healthy
+        // workers.
         boolean lacksPart = List.of("refused", "held", "removed").contains(worker.text("state"));
         return rank >= 0 ? rank : lacksPart ? 3 : 4;
     }
 
     /**
-     * Returns whether a worker is unreachable. A configuration error masks the state {@code away}, so the report's age
-     * is checked too: connected workers report at least every 10 s.
+     * Returns whether a worker is unreachable. A worker with a configuration error shows that error as its state
+     * instead of {@code away}. So a report that is older than 30 s also counts, because connected workers report at
+     * least every 10 s.
      */
     private static boolean isUnreachable(Json worker) {
         return worker.text("state").equals("away") || worker.at("ageMs").number(0) > 30_000;

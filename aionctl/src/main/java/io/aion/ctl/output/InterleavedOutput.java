@@ -29,6 +29,7 @@ public final class InterleavedOutput {
 
         /** Prints a chunk of output, converting line breaks to Unix style. */
         public void add(String chunk) {
+            // A CRLF may be split across two chunks. Its CR has already ended the line, so drop the LF.
             String rest = afterCr && chunk.startsWith("\n") ? chunk.substring(1) : chunk;
             afterCr = chunk.endsWith("\r");
             print(prefix, rest.replace("\r\n", "\n").replace('\r', '\n'));

@@ -34,6 +34,7 @@ public final class RolloutText {
         }
         lines.addAll(steps.lines(width));
         Table figures = new Table("SERVICE", "FIGURE", "NOW>", "BEFORE>", "OTHERS>", "VERDICT");
+        // "evidence" lists the compared metrics, and "figure" is a metric's name.
         for (Json row : rollout.items("evidence")) {
             String reason = row.text("reason");
             figures.row(

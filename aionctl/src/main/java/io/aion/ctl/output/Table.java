@@ -17,8 +17,8 @@ public final class Table {
     private final List<List<String>> rows = new ArrayList<>();
 
     /**
-     * Creates a table. A header that ends in {@code >} marks a right-aligned column, and {@code !} one that is never
-     * truncated.
+     * Creates a table. A header that ends in {@code >} marks a right-aligned column. A header that ends in {@code !}
+     * marks a fixed column, which is never truncated.
      */
     public Table(String... headers) {
         this.headers = new ArrayList<>(List.of(headers));
@@ -44,7 +44,7 @@ public final class Table {
         return this;
     }
 
-    /** Returns the {@link #lines}, or only the text {@code none} if there are no rows. */
+    /** Returns the {@link #lines}, or only {@code none} if there are no rows. */
     public List<String> linesOr(String none, int width) {
         return rows.isEmpty() ? List.of(none) : lines(width);
     }
@@ -118,6 +118,7 @@ public final class Table {
     }
 
     private static int totalWidth(int[] widths) {
+        // Two spaces separate adjacent columns.
         return 2 * (widths.length - 1) + Arrays.stream(widths).sum();
     }
 

@@ -18,10 +18,10 @@ public final class Terminal {
     private static final int DEFAULT_HEIGHT = 24;
 
     /**
-     * Columns and rows.
+     * A terminal's size in characters.
      *
-     * @param width at least 20
-     * @param height at least 5
+     * @param width the number of columns, at least 20
+     * @param height the number of rows, at least 5
      */
     public record Size(int width, int height) {
         public Size {

@@ -8,7 +8,10 @@ public final class UnreportedText {
 
     private UnreportedText() {}
 
-    /** Returns a headline and details for an affected row of the live status, and otherwise an empty list. */
+    /**
+     * Returns a headline and details if a row of the live status counts unreported kanban. Otherwise returns an empty
+     * list.
+     */
     public static List<String> lines(Json line) {
         return line.at("unreported").number(0) == 0
                 ? List.of()

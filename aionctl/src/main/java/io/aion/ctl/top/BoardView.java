@@ -80,8 +80,8 @@ public final class BoardView {
     }
 
     /**
-     * Formats the totals on one line. A hop is the time that a kanban takes from its sender to its receiver.
-     * {@code hopsAreStarts} means that all hops so far include waiting for the receiver to start.
+     * Formats the totals on one line. A hop is the time that a kanban takes from its sender to its receiver. The JSON
+     * field {@code hopsAreStarts} is true if every hop so far included the wait for its receiver to start.
      */
     public static String line(Json board) {
         Json totals = board.at("totals");
@@ -101,8 +101,9 @@ public final class BoardView {
     /**
      * Lays out the totals, the table, the footer and the problems, from top to bottom.
      *
-     * <p>The problems get space first, but must leave 6 lines for the totals and the table. The footer comes next, and
-     * must leave 8 lines. The table's rows get the rest, less 3 lines for the totals, the header and "… and N more".
+     * <p>The height is shared out in this order. The problems get up to 5 lines, but must leave 6 for the totals and
+     * the table. The footer must leave 8 lines. The table's rows get the rest, except for 3 lines: the totals, the
+     * header and "… and N more".
      */
     private List<String> lines(Terminal.Size size) {
         List<Json> rows = board.items("services");
@@ -125,6 +126,7 @@ public final class BoardView {
                                 + totals.at("dead").number(0)
                                 + totals.at("unrouted").number(0)
                         > 0;
+        // The totals are red if kanban may be lost or have failed, yellow for other problems, and otherwise green.
         lines.add(colourize(
                 Table.cut(line(board), size.width()), BOLD + (bad ? RED : problems.isEmpty() ? GREEN : YELLOW)));
         lines.add(colourize(Table.cut(table.getFirst(), size.width()), BOLD));
@@ -165,6 +167,7 @@ public final class BoardView {
         Table table = new Table(
                 "SERVICE", "NO>", "STATE", "IN>", "OUT>", "IN/S>", "OUT/S>", "P50 MS>", "P99 MS>", "WAITING>", "AGE>");
         for (Json row : rows) {
+            // Parentheses in the IN column mark kanban that the instance consumed but did not report as handled.
             table.row(
                     row.text("service"),
                     row.text("number"),
@@ -215,6 +218,7 @@ public final class BoardView {
                         .map(text -> row.text("service") + "-" + row.text("number") + " " + text));
     }
 
+    /** Returns a line for each cycle that misses its goal or, if {@code belowGoal} is false, for each that meets it. */
     private Stream<String> cycles(boolean belowGoal) {
         return board.items("cycles").stream()
                 .filter(cycle -> CycleText.belowGoal(cycle) == belowGoal)
@@ -222,8 +226,8 @@ public final class BoardView {
     }
 
     /**
-     * Returns whether an instance has failed, keeps crashing, is stuck, or was removed and left kanban unhandled. In
-     * the last case its state is "draining", but it has no start time ({@code since}).
+     * Returns whether an instance has failed, keeps crashing, is stuck, or was removed and left kanban unhandled. Such
+     * a removed instance has the state "draining", but no start time ({@code since}).
      */
     private static boolean isFailing(Json instance) {
         String state = instance.text("state");
@@ -265,6 +269,7 @@ public final class BoardView {
     private static String timeOfDay(Json iso) {
         String at = iso.text();
         int time = at.indexOf('T');
+        // The "T" and the 8 characters of HH:mm:ss add up to 9.
         return time >= 0 && at.length() >= time + 9 ? at.substring(time + 1, time + 9) : at;
     }
 }

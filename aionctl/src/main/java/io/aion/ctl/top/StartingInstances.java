@@ -24,8 +24,8 @@ public final class StartingInstances {
     private StartingInstances() {}
 
     /**
-     * Returns the last output line of each running instance that has handled nothing although kanban are queued for it.
-     * Before the pipeline's first kanban, all running instances qualify.
+     * Returns the last output line of each running instance that has queued kanban, but has handled none. If the
+     * pipeline has had no kanban yet, all running instances qualify. Returns at most {@link #MAX_SHOWN} lines.
      *
      * @param board the live status from status-kanban
      * @param services the instances from the service broker, or {@link Json#NULL} if unavailable
@@ -49,7 +49,7 @@ public final class StartingInstances {
         return lines;
     }
 
-    /** Names each instance that is failing and has neither handled nor sent a kanban, with the cause. */
+    /** Returns a line with the cause for each instance that is failing and has neither handled nor sent a kanban. */
     public static List<String> failed(Json board, Json services) {
         return services.items().stream()
                 .flatMap(service -> service.items("instances").stream())

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Builds the JSON summary that {@code aionctl top} prints on exit. The totals count from when status-kanban began to
- * read the log, and unknown values are null.
+ * Builds the JSON summary that {@code aionctl top} prints on exit. The totals cover the time since status-kanban began
+ * to read the log. Unknown values are null.
  */
 public final class Summary {
 
@@ -48,6 +48,7 @@ public final class Summary {
         a.fields().forEach((key, value) -> {
             Json other = b.at(key);
             boolean percentile = key.startsWith("hop_");
+            // If only one instance has a number, keep that number.
             sum.put(
                     key,
                     value instanceof Json.Num x && other instanceof Json.Num y

@@ -24,6 +24,7 @@ public final class GetAlarmsCommand extends ShowCommand {
 
     private static final String PATH = "/api/board/alarms?all=true";
     private static final String COVERAGE = "/api/board/coverage";
+    /** Sorts by state, then unacknowledged ("seen" is null) before acknowledged, then by priority and age. */
     private static final Comparator<Json> URGENT_FIRST = byOrder("state", "raised", "cleared", "shelved")
             .thenComparing(alarm -> !alarm.at("seen").isNull())
             .thenComparing(byOrder("priority", "high", "normal", "low"))
@@ -34,7 +35,10 @@ public final class GetAlarmsCommand extends ShowCommand {
 
     /** The latest responses of a master and its workers. Empty if only one device was queried. */
     private DeviceAnswers devices = DeviceAnswers.NONE;
-    /** For each alarm rule: how many of its limits are checked, and which are "blind" for lack of valid readings. */
+    /**
+     * For each alarm rule: how many of its limits it checks, and which it can't check for lack of valid readings. The
+     * API calls those limits "blind".
+     */
     private List<Json> coverage = List.of();
 
     @Override

@@ -108,8 +108,8 @@ public final class BackupCommand extends Subcommand {
     }
 
     /**
-     * Notifies AION if a regular local backup ({@code --keep}) has failed. Returns the failure, for the caller to
-     * throw.
+     * Leaves a notice for AION if a scheduled local backup, which is one with {@code --keep}, has failed. Returns the
+     * failure, for the caller to throw.
      */
     private RuntimeException reportFailure(RuntimeException failure) {
         try {

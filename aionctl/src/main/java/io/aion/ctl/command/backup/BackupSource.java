@@ -42,8 +42,8 @@ record BackupSource(Env env, boolean withLog) {
         }
         Path file = device.servers().resolve("id");
         String id = Files.readString(file).strip();
-        // The id becomes part of a file name that other users can see. Validate it, because root may have read a
-        // private file through a symbolic link.
+        // The id becomes part of a file name that other users can see. If this runs as root and the id file is a link
+        // to a private file, that name would reveal the file's content. So accept only a valid id.
         if (!id.matches("\\w{1,16}")) {
             throw new IOException(file + " holds no id");
         }
@@ -63,6 +63,7 @@ record BackupSource(Env env, boolean withLog) {
             return out -> new BackupPod(cluster.get()).backup(typed, arguments, out);
         }
         DeviceFolders device = device();
+        // An empty string means that the stored passphrase is used.
         String typed =
                 preferStdin || device.cluster().isPresent() || !Files.exists(passphraseFile()) ? readPassphrase() : "";
         if (System.getProperty("user.name").equals("root") && (int) Files.getAttribute(home(), "unix:uid") != 0) {
@@ -74,8 +75,9 @@ record BackupSource(Env env, boolean withLog) {
     }
 
     /**
-     * Builds a command that runs aionctl as the home's owner. That user controls the links, the paths in services.yml
-     * and the passphrase, and could otherwise use a backup by root to read any file.
+     * Builds a command that runs aionctl as the home's owner instead of root. The owner controls the links in the home,
+     * the paths in services.yml and the passphrase. If root made the backup, the owner could get any file included, and
+     * then decrypt it.
      */
     private ProcessBuilder asOwner(List<String> arguments) throws IOException {
         ProcessBuilder aionctl = new ProcessBuilder(

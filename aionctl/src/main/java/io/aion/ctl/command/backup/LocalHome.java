@@ -46,7 +46,8 @@ record LocalHome(Path root) {
     }
 
     /**
-     * Detects an unmounted backup disk, by recording which folders are on a disk separate from the system and AION.
+     * Detects an unmounted backup disk. Records each backup folder that is on a separate disk, which means neither the
+     * system's disk nor AION's.
      *
      * @throws IOException if the folder used to be on a separate disk, and no longer is
      */
@@ -99,6 +100,7 @@ record LocalHome(Path root) {
         Files.deleteIfExists(root.resolve("notices", name));
     }
 
+    /** Appends an entry for a restore to the current month's audit log. */
     void auditRestore(Env env, Path backup) throws IOException {
         Instant now = env.clock().instant();
         Json entry = new Json.Obj(Map.of(
@@ -116,7 +118,7 @@ record LocalHome(Path root) {
         Files.writeString(month, JsonWriter.line(entry) + "\n", StandardOpenOption.APPEND);
     }
 
-    /** Describes an I/O error. The messages of the first two exceptions contain only the path. */
+    /** Describes an I/O error. Two exceptions get their own text, because their messages contain only the path. */
     static String reason(IOException e) {
         return switch (e) {
             case AccessDeniedException denied ->

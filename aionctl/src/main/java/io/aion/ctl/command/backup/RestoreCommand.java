@@ -55,7 +55,7 @@ public final class RestoreCommand extends Subcommand {
                     + cluster.get().namespace());
             return ExitCode.OK.code();
         }
-        // ofPod() has a result only if this aionctl runs inside that helper pod.
+        // The folders of a pod are present only if this aionctl runs inside that helper pod.
         DeviceFolders device = LocalHome.ofPod(env()).orElseGet(this::target);
         if (!check && device.cluster().isEmpty() && Files.exists(device.home())) {
             String owner = Files.getOwner(device.home()).getName();
@@ -100,7 +100,7 @@ public final class RestoreCommand extends Subcommand {
                             "Pods don't use the package's settings, its log, or files outside its home. These are in AION's folder, in "
                                     + DeviceFolders.UNUSED);
         }
-        // Detect `aion run`: only there is the home inside the state folder, device.servers().
+        // The home is inside the servers' state folder only under `aion run`.
         if (device.home().startsWith(device.servers())) {
             Path services = Files.exists(device.services())
                     ? device.services()

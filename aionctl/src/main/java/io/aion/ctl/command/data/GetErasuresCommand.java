@@ -31,7 +31,7 @@ public final class GetErasuresCommand extends ShowCommand {
                     ErasureSummary.text(erasure.at("gone")),
                     pendingReasons(erasure));
         }
-        // A term is a retention period in services.yml. Its erasure runs continuously.
+        // "terms" lists the retention periods of services.yml. AION erases their expired data continuously.
         for (Json term : answer.items("terms")) {
             String age =
                     Ages.of(Duration.ofSeconds((long) term.at("keepSeconds").number(0)));

@@ -59,14 +59,19 @@ public final class FileAnswer {
         return folderMismatch("paths", local).map(text -> Table.printable(name) + ": warning: " + text);
     }
 
-    /** Like {@link #folderWarning}, but only for files that a {@code command} needs and AION's folder lacks. */
+    /**
+     * Like {@link #folderWarning}, but only for the files that a {@code command} of services.yml needs and that AION's
+     * folder lacks.
+     */
     Optional<String> programsNotFound(Path local) {
         return folderMismatch("missing", local);
     }
 
     /**
-     * Describes the paths in the response's {@code field} that exist in the local folder, but are not the same file in
-     * AION's services folder. Returns empty if there are none.
+     * Describes the paths that exist in the local folder, but are missing or another file in AION's services folder.
+     * Returns empty if there are none.
+     *
+     * @param field the list of paths to check in the response
      */
     private Optional<String> folderMismatch(String field, Path local) {
         String servicesDir = answer.text("servicesDir", "folder");
@@ -169,8 +174,8 @@ public final class FileAnswer {
 
     private static List<String> lines(Json device) {
         return device.items("changes").stream()
-                // The key "part" says only that a worker's share of the file has changed. Skip it, because that
-                // worker's changes have their own section.
+                // A worker's "part" is the services.yml that the master generates for it. Skip the entry that says only
+                // that a part has changed, because the worker's changes have their own section.
                 .filter(change -> !change.text("subject").equals("device")
                         || !change.text("key").equals("part"))
                 .map(FileAnswer::line)
@@ -181,6 +186,7 @@ public final class FileAnswer {
     /** Formats a change as in a diff, for example {@code + edge camera -(default)-> detector}. */
     private static String line(Json change) {
         if (change instanceof Json.Text text) {
+            // A plain string is already formatted.
             return text.value();
         }
         String kind = change.text("kind");

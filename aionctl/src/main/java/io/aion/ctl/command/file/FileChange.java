@@ -45,16 +45,16 @@ public final class FileChange {
     }
 
     /**
-     * Returns the local folder in which AION must find the referenced files. Empty if they are uploaded instead, or if
-     * the text was not read from disk.
+     * Returns the local folder in which AION must find the referenced files. Empty if those files are uploaded instead,
+     * or if services.yml was not read from disk.
      */
     Optional<Path> folder() {
         return folder.filter(_ -> upload.isEmpty());
     }
 
     /**
-     * Sends AION the list of the files that the services.yml refers to. The list is enough for a dry run. A real change
-     * also needs {@link #sendFiles}.
+     * Sends AION the list of the files that the services.yml refers to, without their content. The list is enough for a
+     * dry run. A real change also needs {@link #sendFiles}.
      */
     void announceFiles(AionApi api) {
         upload = folder.flatMap(local -> Upload.announce(env, api, local, text));
@@ -69,6 +69,7 @@ public final class FileChange {
         String query = upload.map(files -> (path.contains("?") ? "&" : "?") + "upload=" + files.id())
                 .orElse("");
         HttpAnswer raw = api.withWaitNote(WAIT_NOTE).exchange(method, path + query, "application/yaml", text);
+        // A file with errors gets the status 422, with the errors in the body. That is a result, not a failure.
         return new FileAnswer(
                 raw.status() == UNPROCESSABLE && hasFaults(raw) ? JsonReader.read(raw.body()) : api.json(raw), name);
     }

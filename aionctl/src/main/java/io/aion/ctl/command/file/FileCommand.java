@@ -29,8 +29,8 @@ abstract class FileCommand extends AionCommand {
     private final OutputOption output = new OutputOption();
 
     /**
-     * Reads the services.yml, and tells AION which local files it refers to, without uploading them yet. If it mentions
-     * {@code machines}, the setting for a list of machines to connect to, its CSV files are validated first.
+     * Reads the services.yml, and tells AION which local files it refers to, without uploading them yet. If the file
+     * mentions the setting {@code machines}, which lists the machines to connect to, validates its CSV files first.
      */
     FileChange prepareChange(AionApi api) {
         String text = InputFile.read(env(), file, ExitCode.WRONG_FILE);

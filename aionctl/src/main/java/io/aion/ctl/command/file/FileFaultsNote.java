@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Reports problems in a services.yml that was edited in place. Its author got no feedback from {@code apply}, so status
- * commands print this note.
+ * Reports problems in a services.yml that was edited directly on the device. The author did not run {@code apply} and
+ * so saw no errors. Status commands print this note instead.
  */
 public final class FileFaultsNote {
 
-    /** The only warning that is reported. Other warnings may persist for years, and {@code apply} has shown them. */
+    /**
+     * The text of the only warning that is reported. Other warnings may persist for years, and {@code apply} has shown
+     * them.
+     */
     private static final String ENDS_EVERYTHING = "ENDS EVERY MICROSERVICE";
 
     private FileFaultsNote() {}

@@ -23,7 +23,8 @@ final class FileReplacement {
     /**
      * Asks for confirmation if necessary, sends the file, and prints the response.
      *
-     * @param rollback whether the file is an earlier revision, which pins the versions of the workers' programs
+     * @param rollback whether the file is an earlier revision. If so, the workers also get the program versions of that
+     *     revision
      * @param successMessage the message to print once the file is in effect
      */
     void run(Env env, AionApi api, FileChange change, boolean rollback, String successMessage) {
@@ -44,7 +45,7 @@ final class FileReplacement {
             env.say("To undo it: aionctl rollback");
         }
         if (!dryRun && !answer.workers().isEmpty()) {
-            // Wait for the workers to receive their part of the file.
+            // Wait for the connected workers to receive the services.yml files that the master generates for them.
             PartDelivery.await(env, api, answer.workers());
         }
     }

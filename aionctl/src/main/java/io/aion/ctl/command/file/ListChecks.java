@@ -37,7 +37,8 @@ final class ListChecks {
     private ListChecks() {}
 
     /**
-     * Prints the errors and warnings of each list. A missing list is only a warning, because the device may have it.
+     * Prints the errors and warnings of each list, and warnings about screens (generated dashboards) that can't show
+     * all machines. A missing list is only a warning, because the device may have it.
      *
      * @throws CommandFailedException if a list has errors
      */
@@ -99,8 +100,11 @@ final class ListChecks {
 
     /**
      * Returns the machine and tag names that may reach an alarm rule, to detect misspelt names in its limits. The
-     * result is a superset: the senders' names, their setting keys and units, and every cell of their lists. Returns
-     * empty if the names are unknown, because a sender is not a machine connector or its list is missing.
+     * result may contain too much: it has the senders' names, their setting keys and units, and every cell of their
+     * lists.
+     *
+     * <p>Returns empty if the names can't be determined, because a sender is not a machine connector, or its list is
+     * missing.
      */
     private static Optional<Set<String>> namesSentTo(Microservice alarm, ServicesFile file, Path folder) {
         Set<String> names = new HashSet<>();

@@ -64,8 +64,8 @@ public final class NewServiceCommand extends Subcommand {
         GeneratedService result = generate();
         env().say(result.folder() + " was created; to test it: "
                 + result.folder().resolve("run").toAbsolutePath().normalize() + " --test");
-        // entry() holds the lines that the user must still add to services.yml. listed() means that the file already
-        // has this microservice, as a built-in connector (a ready-made).
+        // The result lists the lines that the user must still add to services.yml, if any. The file may already list
+        // this microservice as a built-in connector (a ready-made).
         if (result.entry().isEmpty()) {
             String run = NewService.inClone(env().variable("AION_CLIENTS"))
                     ? "type in AION's folder: make run SERVICES="

@@ -45,8 +45,10 @@ public final class RollbackCommand extends AionCommand {
     }
 
     /**
-     * Returns the revision that was in effect before an active or reverted roll-out, or empty if there is none. After a
-     * revert, that is the newest revision. The usual default, the second newest, would apply the faulty change again.
+     * Returns the revision that was in effect before an active or reverted roll-out, or empty if there is none.
+     *
+     * <p>After a revert, the result is the newest revision, because the revert restored it. The usual default is the
+     * second newest revision, which would apply the faulty change again.
      */
     private static Optional<String> beforeRollout(AionApi api, List<String> ids) {
         Json rollout = RolloutStatusCommand.fetch(api);
@@ -65,6 +67,7 @@ public final class RollbackCommand extends AionCommand {
                     .findFirst()
                     .orElseThrow(() -> CommandFailedException.refused("there is no earlier file; nothing was changed"));
         }
+        // Reject an argument such as deployment/NAME, which `kubectl rollout undo` takes.
         if (!CommandAliases.withoutKind(revision.get()).equals(revision.get())) {
             throw CommandFailedException.usage(
                     "a rollback replaces the whole services.yml, not one microservice; 'aionctl rollback --dry-run' shows"

@@ -14,10 +14,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Warns about screens (generated dashboards) that can't show all machines: either the machines need more curves
- * (time-series charts) than AION keeps, or an entry for one machine refers to a microservice that reads several. The
- * number of machines comes from a connector's {@code machines} setting, which lists them or names a file in
- * {@code folder}.
+ * Warns about screens (generated dashboards) that can't show all machines. There are two causes: the machines need more
+ * curves (time-series charts) than AION keeps, or an entry that shows one machine refers to a microservice that reads
+ * several.
+ *
+ * @param folder the folder with the machine lists, to which a connector's "machines" setting may refer
  */
 record ScreenWarnings(Path folder, ServicesFile file) {
 
@@ -58,7 +59,10 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                 .map(ShowItem.Reading::field);
     }
 
-    /** Returns the number of machines whose readings a microservice sends. For a rule, counts those of its sources. */
+    /**
+     * Returns the number of machines whose readings a microservice sends. For a rule, counts the machines of the
+     * connectors that feed it.
+     */
     private int machines(String name) {
         Wiring wiring = new Wiring(file, Set.of());
         return wiring.isRule(name)

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Warns about each {@code cycle} in a services.yml whose goal this device has never met. A cycle is the period within
- * which a microservice must send or handle each kanban, and its goal is the share that must be on time.
+ * which a microservice must send or handle each kanban, and its goal is the percentage that must be on time.
  */
 final class UnprovenCycles {
 
@@ -41,6 +41,7 @@ final class UnprovenCycles {
         ServicesFile file = ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), name)
                 .file()
                 .orElse(ServicesFile.empty());
+        // For each cycle length, the best on-time percentage that this device has reached.
         Json achieved = api.getOrNull("/api/board/cycles/kept");
         if (achieved.isNull()) {
             return List.of();
@@ -59,7 +60,10 @@ final class UnprovenCycles {
         return lines;
     }
 
-    /** Returns a warning unless the device has met the goal with an equal or shorter cycle. */
+    /**
+     * Returns a warning unless the device has met the goal with an equal or shorter cycle, in the same role: as a
+     * source, which only sends, or as a receiver.
+     */
     private static Optional<String> warning(Cycle cycle, boolean isSource, List<Json> achieved) {
         Optional<Json> best = achieved.stream()
                 .filter(one -> one.at("source").isTrue() == isSource)

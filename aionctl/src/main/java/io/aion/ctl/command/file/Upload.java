@@ -36,12 +36,14 @@ record Upload(Path folder, String id, List<ProgramFile> lacking) {
     /** The chunk size. In Base64 it is 1 MiB, the default request limit of an Ingress. */
     private static final int CHUNK_BYTES = 768 << 10;
 
-    /** A services.yml without these keys refers to no files, so the request can be skipped. */
+    /**
+     * Matches the keys that can refer to files. Without any of them, the request for the referenced paths is skipped.
+     */
     private static final Pattern MAY_NAME_FILES = Pattern.compile("command|env|readyMade|pages");
 
     /**
-     * Sends the manifest. Returns empty if there are no files, if AION uses this folder directly, or if AION is too old
-     * to accept uploads.
+     * Asks AION which paths the services.yml refers to, and sends a manifest of the local files at those paths. Returns
+     * empty if there are no files, if AION uses this folder directly, or if AION is too old to accept uploads.
      */
     static Optional<Upload> announce(Env env, AionApi api, Path folder, String text) {
         if (!MAY_NAME_FILES.matcher(text).find()) {

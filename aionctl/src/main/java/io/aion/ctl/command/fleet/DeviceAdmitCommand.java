@@ -10,7 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Accepts a device that was cloned from a disk image as a worker. */
+/** Admits a cloned device, one that was installed from a disk image, as a worker. */
 @Command(
         name = "admit",
         description = "Accepts a device that was cloned from a disk image as a worker. Without arguments, lists the"

@@ -43,7 +43,6 @@ public final class DeviceAllowCommand extends AionCommand {
         if (manage && noManage) {
             throw CommandFailedException.usage("--manage and --no-manage exclude each other");
         }
-        // Whether the command changes which microservices the device may send to.
         boolean sending = !services.isEmpty() || only;
         if (!sending && !manage && !noManage) {
             throw CommandFailedException.usage(

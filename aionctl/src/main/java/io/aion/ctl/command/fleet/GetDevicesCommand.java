@@ -104,9 +104,7 @@ public final class GetDevicesCommand extends ShowCommand {
                 .toList());
     }
 
-    /**
-     * Merges the devices of services.yml and the joined (trusted) devices by name, and sets the field {@code joined}.
-     */
+    /** Merges the devices of services.yml and the joined devices by name, and sets the field {@code joined}. */
     private static Json merged(Json configured, Json trusted) {
         Map<String, Map<String, Json>> devices = new LinkedHashMap<>();
         for (Json device : configured.items()) {
@@ -124,8 +122,8 @@ public final class GetDevicesCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        // In a header, ">" right-aligns the column, and "!" prevents truncation. PARKED counts dead letters. PART is
-        // the delivery state of the worker's share of services.yml.
+        // In a header, ">" right-aligns the column, and "!" prevents truncation. PARKED counts dead letters. PART shows
+        // whether a worker has received the services.yml that the master generates for it.
         Table table = new Table(
                 "DEVICE",
                 "HEALTH!",
@@ -157,6 +155,7 @@ public final class GetDevicesCommand extends ShowCommand {
                     worker.text("revision").replaceFirst("\\d{3}Z-.*", ""),
                     worker.text("aionVersion"),
                     address(device),
+                    // The cell is blank if send-anything did not say which devices have joined.
                     device.at("joined").isNull() ? "" : device.at("joined").isTrue() ? "yes" : "no",
                     String.join(",", device.at("allowed").texts()),
                     connected(device),
@@ -174,7 +173,7 @@ public final class GetDevicesCommand extends ShowCommand {
         table.keepIf(workers, "HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION");
         // Hide the SSH columns to make space for the worker columns.
         table.keepIf(!workers, "SSH>", "USER", "AION HOME");
-        // Print the reasons below the table, so that they are not truncated.
+        // Print the notes below the table, so that they are not truncated.
         return Stream.concat(
                         table.linesOr("none", width).stream(),
                         answer.items().stream()

@@ -40,8 +40,8 @@ public final class TransferCancelCommand extends AionCommand {
     }
 
     /**
-     * Returns the devices for which the kanban may be destined. A transfer that has not started is not listed, so in
-     * that case every waiting or paused device is a candidate.
+     * Returns the devices to which the kanban may be on its way. AION lists only the transfers that have started. If
+     * the kanban is in none of them, every waiting or paused device is a candidate.
      */
     private List<String> candidateDevices(Json all) {
         List<String> sending = all.items().stream()

@@ -8,7 +8,10 @@ import io.aion.ctl.output.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Pins or unpins a worker's revision. The subcommand's name is the last segment of the request path. */
+/**
+ * Holds a worker, which pins it to its current revision, or releases it. The subcommand's name is the last segment of
+ * the request path.
+ */
 @Command
 public abstract class WorkerHoldCommand extends AionCommand {
 

@@ -17,8 +17,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Base class for commands that resend or delete dead letters. Prints a line for each one, so that the progress is
- * visible after a failure. With explicit ids, the first rejection ends the command. With {@code --all}, it continues.
+ * Base class for commands that resend or delete dead letters. Prints a line for each dead letter, so that the progress
+ * is visible after a failure. With explicit ids, the first rejection ends the command. With {@code --all}, the command
+ * continues with the next dead letter.
  */
 @Command
 abstract class DeadChangeCommand extends AionCommand {
@@ -87,7 +88,7 @@ abstract class DeadChangeCommand extends AionCommand {
         return ExitCode.OK;
     }
 
-    /** Returns the ids of the dead letters that are not in {@code seen}, and adds them to it. */
+    /** Returns the ids of the dead letters that are not in {@code seen}, and adds them to that set. */
     private List<String> unseen(AionApi api, Set<String> seen) {
         return DeadQueue.list(api, queue).stream()
                 .map(letter -> letter.text("id"))

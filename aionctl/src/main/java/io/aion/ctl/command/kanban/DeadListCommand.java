@@ -57,7 +57,7 @@ public final class DeadListCommand extends ShowCommand {
                     letter.text("trail", "flow"),
                     letter.text("reason"));
         }
-        // A narrow table keeps the id, with which `dead show` displays the rest.
+        // A narrow table omits details but keeps the id, which `dead show` needs to display them.
         return table.keepIf(width >= WIDE, "HOST", "NO>", "AT", "FLOW!")
                 .keepIf(!devices.isEmpty(), "DEVICE")
                 .linesOr("none", width);

@@ -15,7 +15,7 @@ enum DeadQueue {
     /** Kanban whose connection key matches no entry of {@code nextService}. */
     unrouted;
 
-    /** Lists the kanban in the given queue, or in both queues if it is null. Each has the field {@code queue}. */
+    /** Lists the kanban in one queue, or in both if {@code only} is null. Each result has the field {@code queue}. */
     static List<Json> list(AionApi api, @Nullable DeadQueue only) {
         List<Json> letters = new ArrayList<>();
         for (DeadQueue queue : values()) {

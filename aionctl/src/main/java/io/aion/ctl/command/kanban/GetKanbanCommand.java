@@ -100,6 +100,7 @@ public final class GetKanbanCommand extends ShowCommand {
     }
 
     private void save(AionApi api, Path file) {
+        // The time range is not a filter here, because LogSpan takes it separately.
         Map<String, String> query = conditions(null, null);
         Instant now = env().clock().instant();
         LogSpan span = new LogSpan(
@@ -191,7 +192,7 @@ public final class GetKanbanCommand extends ShowCommand {
         return kanban.text(kanban.at("sent").isNull() ? "at" : "sent");
     }
 
-    /** Returns the metadata or, for an invalid message, the error in the field {@code bad}. */
+    /** Returns the metadata or, for an invalid message, the error in the JSON field "bad". */
     private static String content(Json kanban) {
         String bad = kanban.text("bad");
         return bad.isEmpty() ? kanban.text("metadata") : bad;

@@ -7,7 +7,7 @@ import io.aion.services.ServicesFile;
 import java.util.List;
 import java.util.Set;
 
-/** Warns that an exported file may contain personal data, which AION can't erase there. */
+/** Warns that an exported file may contain personal data, which AION can't erase from that file. */
 public final class PersonalDataNote {
 
     private PersonalDataNote() {}

@@ -39,7 +39,10 @@ public final class TraceCommand extends ShowCommand {
     @Mixin
     private final DeviceOption device = new DeviceOption();
 
-    /** The devices that did not respond to the latest trace of a fleet, for warnings and errors. */
+    /**
+     * The devices that did not respond to the latest trace of a fleet, or the reason why no worker could be queried.
+     * Used for warnings and errors.
+     */
     private DeviceAnswers devices = DeviceAnswers.NONE;
 
     @Override
@@ -63,7 +66,10 @@ public final class TraceCommand extends ShowCommand {
         return trace.with("parked", parked(api, trace));
     }
 
-    /** Returns the flow's dead and unrouted kanban. The log does not record that status. */
+    /**
+     * Returns the flow's dead and unrouted kanban, which the API calls "parked". They come from the queues, because the
+     * log does not record that status.
+     */
     private Json parked(AionApi api, Json trace) {
         Set<String> ids =
                 trace.items("hops").stream().map(hop -> hop.text("id")).collect(Collectors.toSet());
@@ -105,6 +111,7 @@ public final class TraceCommand extends ShowCommand {
                     .orElse(0);
             depths.put(hop.text("id"), depth);
             String sent = hop.text("sent");
+            // Limit the indentation to 20 levels.
             table.row(
                     hop.text("device"),
                     "  ".repeat(Math.min(depth, 20)) + hop.text("service"),

@@ -50,7 +50,10 @@ public final class GetPicksCommand extends ShowCommand {
         };
     }
 
-    /** Returns the code of the health alert or of the reason. If a rule picked the line, returns the rule's text. */
+    /**
+     * Returns the code of the health alert, or else the code of the pick's reason. For the code {@code rule}, returns
+     * the text of the rule that picked the line.
+     */
     private static String reason(Json reason) {
         Json trouble = reason.at("values", "trouble");
         String code = (trouble.isNull() ? reason.at("code") : trouble).text();

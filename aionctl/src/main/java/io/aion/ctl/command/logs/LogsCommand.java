@@ -37,7 +37,6 @@ public final class LogsCommand extends AionCommand {
 
     /** The maximum number of lines that the server returns. */
     private static final int MAX_LINES = 10_000;
-    /** The delay before reconnecting after the stream has ended. */
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
 
     private static final int DEFAULT_LINES = 100;
@@ -83,8 +82,8 @@ public final class LogsCommand extends AionCommand {
     private final DeviceOption device = new DeviceOption();
 
     /**
-     * The microservice's name. If the user typed an instance name, it is later split into this field and
-     * {@link #number}.
+     * The microservice's name. If the user typed an instance name such as {@code reader-001}, this field holds that
+     * name until it is split into the microservice's name and {@link #number}.
      */
     private String name = "";
     /** The last connection error that was printed, or an empty string. */
@@ -110,7 +109,7 @@ public final class LogsCommand extends AionCommand {
                 printSince(api, since, output);
             }
         } catch (CommandFailedException e) {
-            // Add a hint, because -n means the number of lines in docker, journalctl and tail.
+            // The user may have meant -n as the number of lines, as in docker, journalctl and tail. Add a hint.
             throw e.exit() == ExitCode.REFUSED && !e.isDenied() && withNumber
                     ? new CommandFailedException(
                             e.exit(), e.getMessage() + " (-n chooses an instance; --tail is the number of lines)")
@@ -133,7 +132,7 @@ public final class LogsCommand extends AionCommand {
         Set<String> onWorkers = WorkerLogs.services(devices.all().stream().skip(1));
         Matcher instance = INSTANCE.matcher(name);
         // Three cases need the stored logs: --device with --follow, the name of an instance on a worker, and the name
-        // of a microservice on a worker. The last branch returns for all other cases.
+        // of a microservice on a worker. In every other case, the last branch returns false.
         if (device.name().isPresent() && follow) {
             // Checks that the device has the microservice, and splits an instance name into name and number.
             resolveNumbers(device.target(master));
@@ -168,8 +167,8 @@ public final class LogsCommand extends AionCommand {
     }
 
     /**
-     * Prints the stored lines since a time. Without {@code --follow}, an unknown microservice is an error only if it
-     * has no stored lines, because it may have been removed.
+     * Prints the stored lines since a time. A removed microservice may still have stored lines. So without
+     * {@code --follow}, an unknown name is an error only if there are no lines for it.
      */
     private void printSince(AionApi api, String from, InterleavedOutput output) {
         List<Integer> numbers = List.of();
@@ -232,8 +231,8 @@ public final class LogsCommand extends AionCommand {
     }
 
     /**
-     * Resolves the name to instance numbers. Tries it as a microservice first, which may be called {@code press-2}, and
-     * then as an instance.
+     * Resolves the name to instance numbers. A name such as {@code press-2} is ambiguous. It is tried as a
+     * microservice's name first, and then as instance 2 of {@code press}.
      */
     private List<Integer> resolveNumbers(AionApi api) {
         if (number != null) {
@@ -270,9 +269,11 @@ public final class LogsCommand extends AionCommand {
         return numbers;
     }
 
+    /** Prints the output of one instance and, with {@code --follow}, reconnects whenever the stream ends. */
     private void print(AionApi api, int instance, InterleavedOutput.Source source) {
         print(api, instance, lines == null ? DEFAULT_LINES : lines < 0 ? MAX_LINES : lines, source);
-        // Reconnect: AION closes the stream when it is idle for long, when too many clients follow, and at shutdown.
+        // Reconnect, because AION closes the stream after a long idle time, when too many clients follow, and at
+        // shutdown.
         while (follow && !env().out().checkError() && Pause.sleep(Long.MAX_VALUE, RECONNECT_DELAY)) {
             try {
                 source.onReconnect();
@@ -299,6 +300,7 @@ public final class LogsCommand extends AionCommand {
         lastError = message;
     }
 
+    /** Makes one request for an instance's output, starting with its last {@code tail} lines. */
     private void print(AionApi api, int instance, int tail, InterleavedOutput.Source source) {
         String path = "/api/services/" + AionApi.escaped(name) + "/" + instance
                 + (previous ? "/log/previous?lines=" + tail : "/log?lines=" + tail + "&follow=" + follow);

@@ -13,7 +13,10 @@ final class StoredLogs {
     /** The maximum number of lines in one response. */
     static final int PAGE_SIZE = 1_000;
 
-    /** A rough check. The server validates exactly, but its message names a URL parameter instead of the option. */
+    /**
+     * A rough check of {@code --since}. The server validates the value exactly, but its error message names a URL
+     * parameter instead of the option.
+     */
     private static final Pattern TIME = Pattern.compile("[0-9]+[smhd]|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)");
 
     private StoredLogs() {}

@@ -28,7 +28,10 @@ final class WorkerLogs {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** How far each poll looks back. Exceeds the duration of a poll that waits for an unresponsive worker. */
+    /**
+     * How far each poll looks back. It is longer than a poll that waits for an unresponsive worker, so that no lines
+     * are missed between two polls.
+     */
     private static final String OVERLAP = "30s";
 
     /** The maximum lines per device and poll. This fits the master's memory budget even with a hundred workers. */
@@ -42,6 +45,7 @@ final class WorkerLogs {
     /** The id of the newest line fetched so far, by device name. */
     private final Map<String, String> newestIds = new HashMap<>();
 
+    /** The devices whose outage was already reported. An empty name stands for a failure of the whole request. */
     private final Set<String> unreachable = new HashSet<>();
 
     /** Creates a printer for a request path from {@link StoredLogs#query}. */
@@ -120,6 +124,7 @@ final class WorkerLogs {
         return lines;
     }
 
+    /** Returns one response per device. Wraps the response of a single device in the format of a fleet's responses. */
     private List<Json> fetch(String path) {
         if (device.name().isPresent()) {
             Json body = device.target(api).get(path);
@@ -137,7 +142,7 @@ final class WorkerLogs {
         env.out().flush();
     }
 
-    /** Prints a warning once per outage of a device. An empty name stands for the whole request. */
+    /** Prints a warning once per outage of a device. */
     private void warnOnce(String deviceName, String message) {
         if (unreachable.add(deviceName)) {
             env.say(message);

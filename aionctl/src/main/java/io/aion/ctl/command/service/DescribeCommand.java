@@ -69,7 +69,10 @@ public final class DescribeCommand extends ShowCommand {
         }
     }
 
-    /** Returns the removed microservices that still have queued kanban, which the described one may have sent. */
+    /**
+     * Returns the removed microservices that still have queued kanban. The described microservice may have sent those
+     * kanban.
+     */
     private static Json removed(AionApi api, String name) {
         try {
             return new Json.Arr(api.get("/api/services").items().stream()
@@ -84,7 +87,7 @@ public final class DescribeCommand extends ShowCommand {
         return service.at("removed").isTrue();
     }
 
-    /** Returns the microservice's live traffic figures. A failure only causes a warning. */
+    /** Returns the microservice's rows of the live status (the board). A failure only causes a warning. */
     private Json board(AionApi api, String name) {
         try {
             return new Json.Arr(api.get("/api/board").items("services").stream()
@@ -146,8 +149,8 @@ public final class DescribeCommand extends ShowCommand {
     }
 
     /**
-     * Adds the field values that a rule remembers between kanban. A rule may group kanban {@code by} a field, such as
-     * the machine. Each group then gets one line.
+     * Adds the "kept fields": the values that a rule remembers between kanban. A rule may group kanban by a field, such
+     * as the machine. Each group then gets one line.
      */
     private void addKeptFields(List<Json> kept, List<String> lines) {
         if (!kept.isEmpty()) {

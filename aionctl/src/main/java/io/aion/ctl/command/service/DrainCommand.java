@@ -62,7 +62,8 @@ public final class DrainCommand extends AionCommand {
             List<Json> stopping = answer.items("stopping");
             stopping.stream().map(Json::text).filter(stopped::add).forEach(one -> env().say("ending " + one));
             env().err().flush();
-            // Keep retrying after the instances have stopped, because RabbitMQ notices that a moment later.
+            // After an error, retry at once if kanban were moved. Otherwise, if instances had to stop, retry until the
+            // deadline: RabbitMQ notices only a moment later that they are gone.
             more = !errors.isEmpty() && (movedNow > 0 || (!stopped.isEmpty() && Pause.sleep(deadline, POLL_INTERVAL)));
         }
         moved.forEach((route, count) -> env().println(count + " moved from " + route));

@@ -29,7 +29,7 @@ public final class EnvCommand extends AionCommand {
         String path = "/api/services/" + AionApi.escaped(name);
         Json answer = api.send("POST", path + "/" + number + "/environment");
         answer.at("variables").fields().forEach((key, value) -> {
-            // With any other name, a shell would run the line as a command.
+            // Print only valid variable names, because a shell would run any other line as a command.
             if (key.matches("[A-Za-z_]\\w*")) {
                 env().println(key + "=" + quoted(value.text()));
             } else {
@@ -39,6 +39,7 @@ public final class EnvCommand extends AionCommand {
         env().out().flush();
         answer.items("withheld")
                 .forEach(key -> env().say("aionctl: set " + key.text() + " yourself: it is confidential"));
+        // Warn if AION also runs this instance, because that process competes for the kanban.
         if (api.get(path).items("instances").stream()
                 .anyMatch(one -> one.at("number").number(0) == number
                         && !one.text("state").equals("no-command"))) {

@@ -127,7 +127,8 @@ public final class ExplainCommand extends ShowCommand {
         }
         for (Json trouble : answer.items("troubles")) {
             List<String> alertLines = HealthText.lines(trouble);
-            // For an alert about an instance, the cause and the fix were already printed above.
+            // An alert with a cause is about an instance. Its cause and fix were printed above, so print only its
+            // headline.
             lines.addAll(trouble.text("cause").isEmpty() ? alertLines : alertLines.subList(0, 1));
         }
         return lines;

@@ -26,7 +26,7 @@ public final class GetHealthCommand extends ShowCommand {
         return device.target(api).get("/api/health");
     }
 
-    /** Uses plain lines, because a table would truncate the suggested fix. */
+    /** Formats plain lines instead of a table, because a table would truncate the suggested fix. */
     @Override
     protected List<String> lines(Json answer, int width) {
         List<String> lines = new ArrayList<>();
@@ -40,6 +40,7 @@ public final class GetHealthCommand extends ShowCommand {
 
     @Override
     public String note(Json answer) {
+        // The reason why a notification or the heartbeat can't be sent, or an empty string.
         return answer.text("callFailure");
     }
 

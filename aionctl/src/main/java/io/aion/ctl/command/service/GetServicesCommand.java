@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 
 /**
  * Lists the microservices and their instances. For an instance with a cycle (a period within which it must send or
- * handle each kanban), also shows the share that was on time.
+ * handle each kanban), also shows the percentage that was on time.
  */
 @Command(
         name = "services",
@@ -54,8 +54,8 @@ public final class GetServicesCommand extends ShowCommand {
     }
 
     /**
-     * Returns one device's microservices. The answer has either a {@code body} or, if the device did not respond, its
-     * last {@code health} report.
+     * Returns one device's microservices. The device's entry has either a {@code body} or, if the device did not
+     * respond, its last {@code health} report.
      */
     private static Stream<Json> services(Json answer, InstanceCycles cycles) {
         return Stream.concat(
@@ -64,6 +64,7 @@ public final class GetServicesCommand extends ShowCommand {
                 .map(service -> service.with("device", answer.at("device")).with("ageMs", answer.at("ageMs")));
     }
 
+    /** Describes a microservice of an unreachable device as one instance, with its last known state as the reason. */
     private static Json lastKnown(Json service) {
         String reason = service.text("reason");
         Json instance = Json.NULL

@@ -37,11 +37,11 @@ public final class TopCommand extends AionCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /**
-     * States and terminal size are read every this many polls: states rarely change, and reading the size starts a
-     * process.
+     * The number of polls between two reads of the instances' states and the terminal's size. States rarely change, and
+     * reading the size starts a process.
      */
     private static final int POLLS_PER_STATE = 4;
-    /** Without a terminal, a line is printed every this many polls (5 s). */
+    /** The number of polls between two printed lines if there is no terminal. Ten polls take 5 s. */
     private static final int POLLS_PER_LINE = 10;
 
     private static final int MAX_NOTE_LINES = 8;
@@ -107,7 +107,8 @@ public final class TopCommand extends AionCommand {
     }
 
     /**
-     * Polls AION, and redraws the view or, without a terminal, prints plain lines. Round 0 always reads the states too.
+     * Polls AION, and redraws the view. Without a terminal, prints plain lines instead. A {@code round} of 0 forces a
+     * read of the instances' states.
      */
     private void refresh(AionApi api, int round) {
         try {
@@ -117,14 +118,14 @@ public final class TopCommand extends AionCommand {
             reportError(e);
             return;
         }
-        // The states come from another service than the traffic. The view continues without them if that service is
-        // down.
+        // The states come from the service broker, and the traffic from status-kanban. If the service broker is down,
+        // the view continues without the states.
         if (!env().errIsTerminal()) {
             if (round % POLLS_PER_LINE == 0) {
                 String brokerAlarm = api.getOrNull("/api/topology").text("alarm");
                 env().say(BoardView.line(board) + (brokerAlarm.isEmpty() ? "" : "  " + brokerAlarm));
                 services = api.getOrNull("/api/services");
-                // Print each problem only once, although the figures in its text change.
+                // Print a problem only once per instance. The lines can't be compared, because their figures change.
                 List<String> troubles = BoardView.troubles(board, services);
                 troubles.stream()
                         .filter(line -> !reported.contains(instanceOf(line)))
@@ -147,6 +148,7 @@ public final class TopCommand extends AionCommand {
             alarm = alarm.isEmpty() ? LogLagNote.fetch(api) : alarm;
         }
         int width = current.width();
+        // Instances that are starting get at most a sixth of the height.
         List<String> notes = Stream.concat(
                         starting.stream().limit(current.height() / 6).map(line -> Table.cut(line, width)),
                         notes(current).stream())
@@ -193,7 +195,10 @@ public final class TopCommand extends AionCommand {
         return now;
     }
 
-    /** Returns as many of the last lines of the {@code --note} file as fit, or none if the file is missing. */
+    /**
+     * Returns the last lines of the {@code --note} file, up to a third of the height. Returns none if the file is
+     * missing.
+     */
     private List<String> notes(Terminal.Size space) {
         if (note == null) {
             return List.of();

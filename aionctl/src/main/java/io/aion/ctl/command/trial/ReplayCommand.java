@@ -34,8 +34,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Reprocesses logged kanban (messages), and delivers the results to live microservices, the targets. aionctl runs its
- * own copies of the rules and programs that lead to the targets, so the live rules' time windows and alarms are not
+ * Reprocesses logged kanban, and delivers the results to live microservices, the targets. aionctl runs its own copies
+ * of the rules and programs that lead to the targets. The time windows and alarms of the live rules are therefore not
  * affected.
  */
 @Command(
@@ -66,6 +66,7 @@ public final class ReplayCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         String text = Trials.textInEffect(api);
+        // Alarm limits are in AION's services folder, which the response to this request names.
         Wiring wiring = Trials.parseCurrent(text, Optional.empty())
                 .withLimits(() -> Path.of(api.send("POST", "/api/file/wanted", "application/yaml", text)
                         .text("folder")));
@@ -75,7 +76,7 @@ public final class ReplayCommand extends AionCommand {
         Set<String> runs = Set.copyOf(route.runs());
         Instant from = span.from(env());
         Instant to = span.endInLog(env(), api);
-        // The lookback is the time that the rules' windows cover. Start twice that early: the first window must be
+        // The lookback is the time that the rules' windows cover. Start two lookbacks early: the first window must be
         // complete, and a counter needs the value before that window.
         Duration lookback = targets.stream()
                 .map(name -> wiring.lookback(name, runs))
@@ -145,7 +146,7 @@ public final class ReplayCommand extends AionCommand {
             this.runs = runs;
             this.programs = programs;
             this.from = from;
-            // Report a count for each directly fed target, even if it stays 0.
+            // Report a count, even of 0, for each target that has a sender other than the targets.
             targets.stream()
                     .filter(name -> !targets.containsAll(wiring.senders(name)))
                     .forEach(name -> counts.put("sent to " + name, 0L));
@@ -163,7 +164,7 @@ public final class ReplayCommand extends AionCommand {
             Duration lookback =
                     lookbacks.computeIfAbsent(kanban.sender().service(), name -> wiring.lookback(name, runs));
             if (!hasState && firstTime != null && kanban.time().isBefore(firstTime.plus(lookback))) {
-                // The result of an incomplete window must not overwrite a correct row.
+                // The result of an incomplete window must not overwrite a correct result, such as a database row.
                 count("not sent, because the log lacks the time before them");
             } else if (programs.forLivePipeline(kanban.kanban()).orElse(null) instanceof Kanban content) {
                 String path = "/api/services/" + AionApi.escaped(receiver.service()) + "/" + receiver.number()
@@ -176,6 +177,7 @@ public final class ReplayCommand extends AionCommand {
             }
         }
 
+        /** Counts a kanban that a microservice has dead-lettered. */
         @Override
         public void parked(String service, OutputKanban kanban, String reason) {
             // Stop distinguishing reasons at 20 lines, to keep the summary short.

@@ -16,10 +16,12 @@ import java.time.Instant;
 /**
  * The result that {@code aionctl try} prints.
  *
- * @param kanban the number of recorded kanban that reached a microservice in the dry run; if none ran, the number that
- *     the affected microservices would have received
+ * @param kanban the number of recorded kanban that reached a microservice in the dry run. If no microservice ran, the
+ *     number that the affected microservices would have received
  * @param leftOut the number of kanban that were skipped because their files or payloads are gone
  * @param from the event time of the first recorded kanban
+ * @param to the time up to which the recording is complete
+ * @param took the real time that the dry run took
  */
 record TrialOutcome(long kanban, long leftOut, Instant from, Instant to, Duration took, Findings findings) {
 

@@ -62,8 +62,8 @@ final class Trials {
     }
 
     /**
-     * Looks up the saved state, such as raised alarms, from which the rules start. Warns if a rule keeps state and none
-     * was saved.
+     * Looks up the saved state from which the rules start, such as raised alarms. Warns if a rule keeps state, but no
+     * saved state is available.
      *
      * @param runs the names of the microservices that aionctl will run
      * @param leadTime how long before {@code from} the rules must start
@@ -86,8 +86,8 @@ final class Trials {
     }
 
     /**
-     * Warns that the user's programs will run, because AION can't prevent their side effects. Returns whether there are
-     * any.
+     * Warns that the user's programs will run, because AION can't prevent their side effects. Returns whether any such
+     * program will run.
      */
     static boolean warnOfPrograms(Env env, Wiring wiring, Set<String> runs) {
         List<String> programs = runs.stream().filter(wiring::isProgram).toList();

@@ -42,9 +42,9 @@ import picocli.CommandLine.Option;
 /**
  * Performs a dry run (a trial): shows how a changed services.yml would have processed logged kanban.
  *
- * <p>Rules, the built-in microservices such as {@code alarm}, can always run in it. The user's own programs may have
- * side effects, so the user can exclude them. A microservice that is affected but does not run is <em>watched</em>:
- * only the kanban that it would receive are compared.
+ * <p>Rules, which are built-in microservices such as {@code alarm}, can always run in a dry run. The user's own
+ * programs may have side effects, so the user can exclude them. A microservice that is affected but does not run is
+ * <em>watched</em>: only the kanban that it would receive are compared.
  */
 @Command(
         name = "try",
@@ -170,7 +170,10 @@ public final class TryCommand extends AionCommand {
         }
     }
 
-    /** Returns the services.yml to compare with. Empty for a recording, which does not say which file produced it. */
+    /**
+     * Returns the services.yml to compare with: the revision in {@code --against}, or else the current file. Returns
+     * empty for a recording without {@code --against}, because a recording does not say which file produced it.
+     */
     private Optional<String> earlierText(AionApi api) {
         if (revision != null) {
             return Optional.of(api.text("/api/file/revisions/" + AionApi.escaped(revision), true));
@@ -179,10 +182,11 @@ public final class TryCommand extends AionCommand {
     }
 
     /**
-     * Selects the microservices that run in the dry run, and those whose input is only compared. Besides those that
-     * changed in services.yml, it includes the {@code forced} ones, which run although unchanged, and the
-     * {@code edited} ones, whose program files are newer than the recording. In a terminal, asks before it includes the
-     * user's programs.
+     * Selects the microservices that run in the dry run, and the watched ones. The scope covers the microservices that
+     * changed in services.yml, and two more groups. Forced microservices are included although they are unchanged.
+     * Edited microservices have program files that are newer than the recording.
+     *
+     * <p>In a terminal, asks for confirmation before it includes the user's programs.
      */
     private Scope scope(Optional<Wiring> before, Wiring after, Path folder) {
         Instant recordedAt = recordingFile == null
@@ -192,8 +196,8 @@ public final class TryCommand extends AionCommand {
         Set<String> edited = new HashSet<>();
         after.services().forEach((name, service) -> {
             boolean hasInput = service.hasQueue() && !after.senders(name).isEmpty();
-            // Both --all and --recording force the rules, and the connectors whose settings refer to kanban fields.
-            // Only --all forces the user's programs that receive kanban.
+            // A rule is forced by --all or --recording. So is a connector that has input and whose settings refer to
+            // kanban fields. A user's program that has input is forced only by --all.
             if (service.isRule()
                             || (hasInput
                                     && !Placeholders.of(after, name).fields().isEmpty())
@@ -201,7 +205,8 @@ public final class TryCommand extends AionCommand {
                     : all && hasInput && after.isProgram(name)) {
                 forced.add(name);
             }
-            // Always run a rule with a limits file. The file may have changed, and only the device has the old version.
+            // Always run a rule that has a limits file. The limits may have changed, and aionctl can't tell, because
+            // only the device has the old file.
             LimitsFile.namedBy(service).ifPresent(_ -> forced.add(name));
             if (hasInput
                     && !service.isRule()
@@ -232,7 +237,7 @@ public final class TryCommand extends AionCommand {
                 throw SpanOptions.noKanban();
             }
             // A live rule's timers fire one second late, so the log lacks the output of timers that were due in its
-            // last second.
+            // last second. Stop one second early, so that this output is not reported as a difference.
             pipeline.finish(recordingFile == null ? end.minusSeconds(1) : end);
         }
         Findings findings = report.finish(end, playback.unknownSenders());

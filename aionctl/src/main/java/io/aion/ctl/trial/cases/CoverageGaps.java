@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * fails. Other gaps cause a warning.
  *
  * <p>Gaps arise because a test runs only some microservices ({@code runs}). For example, connectors with side effects
- * never run, although the test's {@code answers} can stand in for them.
+ * never run. The test's {@code answers} can replace them with stubs.
  */
 final class CoverageGaps {
 
@@ -48,8 +48,8 @@ final class CoverageGaps {
     }
 
     /**
-     * Records that a connector would reject a kanban. This is only a warning, because a test may omit fields that it is
-     * not about.
+     * Records that a connector would reject a kanban. This is only a warning, because a test may omit the fields that
+     * are irrelevant to it.
      */
     void wouldReject(String readyMade, String reason) {
         warnings.add(readyMade + " would give a kanban up: " + reason);
@@ -74,8 +74,9 @@ final class CoverageGaps {
         if (senders.isEmpty() && test.given().stream().anyMatch(TestCase.Play.class::isInstance)) {
             failures.add("no kanban of the recording reached a microservice");
         }
-        // Find upstream microservices that received kanban but did not run. Downstream of them, an expectation of "no
-        // kanban" is always true. Such an expectation proves nothing, so the test fails.
+        // Find the upstream microservices that received kanban but did not run. They send nothing, so an expectation of
+        // "no kanban" downstream is always true and proves nothing. That fails the test, unless the upstream
+        // microservice is a source. Any other expectation only gets a warning.
         test.expect()
                 .forEach((name, expected) -> wiring.upstream(Set.of(name), runs::contains).stream()
                         .filter(sender -> idle.contains(sender) && !senders.contains(sender))

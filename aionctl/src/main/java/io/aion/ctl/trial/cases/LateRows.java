@@ -50,8 +50,8 @@ final class LateRows {
     }
 
     /**
-     * Returns a failure message for each affected pair of query and table. A pair is affected if the last window before
-     * a query's event time does not arrive more than {@link #SLACK} ahead of that query.
+     * Returns a failure message for each query that may miss a row of a table. The row in question is the last window
+     * before the query's event time. It must arrive more than {@link #SLACK} before the query does.
      */
     List<String> failures() {
         List<String> failures = new ArrayList<>();

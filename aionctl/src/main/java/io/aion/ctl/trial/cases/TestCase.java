@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param line the line number of the test's name, starting at 1
  * @param start the start of the simulated time
  * @param given the steps that produce the test's input
- * @param answers stubs: the output that a microservice returns for each kanban instead of running, by name
- * @param expect all kanban that a microservice must receive, by name
- * @param dead all kanban that a microservice must dead-letter, by name; other microservices must not dead-letter any
+ * @param answers the stubs, by microservice name. A stubbed microservice does not run, and returns this output for each
+ *     kanban
+ * @param expect all kanban that each microservice must receive, by microservice name
+ * @param dead all kanban that each microservice must dead-letter, by microservice name. Unlisted microservices must not
+ *     dead-letter any
  */
 public record TestCase(
         String name,
@@ -39,6 +41,7 @@ public record TestCase(
      * Sends kanban as the output of the microservice {@code from}, or directly to the microservice {@code to}.
      *
      * @param from the sender, or empty if {@code to} is set
+     * @param number the sender's instance number
      * @param every the interval between kanban, or zero for a single one
      * @param length how long to keep sending
      */

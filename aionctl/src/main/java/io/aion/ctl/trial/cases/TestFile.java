@@ -116,6 +116,7 @@ public final class TestFile {
         if (fields.size() == 1 && fields.get("recording") instanceof Node recording) {
             return new TestCase.Play(file(recording));
         }
+        // Any other step sends kanban. It needs either "from" or "to", and neither "wait" nor "recording".
         boolean oneKind = fields.containsKey("from") != fields.containsKey("to")
                 && !fields.containsKey("wait")
                 && !fields.containsKey("recording");

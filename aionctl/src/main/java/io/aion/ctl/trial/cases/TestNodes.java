@@ -25,7 +25,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * Reads the YAML nodes of a test file. An invalid node is reported and treated as empty. A null node means a missing
- * key.
+ * key. A {@code label} names the node in error messages.
  */
 record TestNodes(Faults faults) {
 
@@ -108,6 +108,7 @@ record TestNodes(Faults faults) {
             return metadata(node);
         }
         String text = scalar.getValue();
+        // A quoted scalar is always a string.
         if (!scalar.isPlain()) {
             return text;
         }

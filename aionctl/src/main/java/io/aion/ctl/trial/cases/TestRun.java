@@ -49,7 +49,7 @@ public final class TestRun {
         this.programs = programs;
     }
 
-    /** Runs the test, and returns its result. */
+    /** Runs the test, and returns the evaluator that holds its failures and warnings. */
     public Verdict run() {
         Set<String> runs = servicesToRun();
         CoverageGaps gaps = new CoverageGaps(test, wiring, runs);
@@ -84,8 +84,9 @@ public final class TestRun {
     }
 
     /**
-     * Selects the rules, and the programs and stubs on which an expectation depends. A microservice whose output the
-     * test supplies with {@code from} does not run.
+     * Selects the microservices to run. All rules run. A program or stub runs only if it is upstream of an expectation,
+     * or is listed under {@code dead}. A microservice never runs if a {@code from} step of the test supplies its
+     * output.
      */
     private Set<String> servicesToRun() {
         Set<String> simulated = new HashSet<>();
@@ -113,8 +114,8 @@ public final class TestRun {
     }
 
     /**
-     * Returns the real program or, if the test has {@code answers} for it, a stub that merges the answer into each
-     * input.
+     * Returns the stage for an instance: the real program, or a stub if the test has {@code answers} for it. The stub
+     * sends each input on, with the answer's connection key and with the answer's metadata merged in.
      */
     private Stage stage(Microservice service, int number) {
         if (!(test.answers().get(service.name()) instanceof Content answer)) {

@@ -23,6 +23,7 @@ public final class Verdict implements Pipeline.Observer {
 
     private static final int MAX_SHOWN = 3;
 
+    /** A kanban that has arrived. The reason says why it was dead-lettered, and is otherwise empty. */
     private record Arrival(OutputKanban kanban, String reason) {}
 
     /** The expected and actual kanban of one microservice. */
@@ -37,8 +38,8 @@ public final class Verdict implements Pipeline.Observer {
 
         void add(OutputKanban kanban, String reason) {
             if (count++ < expected.size() + MAX_EXTRA) {
-                // Insert in order of send time, as kanban arrive in production. The test pipeline delivers each batch
-                // sender by sender instead.
+                // Insert in order of send time, which is the order of arrival in production. The test pipeline uses
+                // another order: within a batch, it delivers all kanban of one sender before those of the next.
                 int index = kept.size();
                 while (index > 0 && kept.get(index - 1).kanban().at().isAfter(kanban.at())) {
                     index--;
@@ -53,7 +54,7 @@ public final class Verdict implements Pipeline.Observer {
     private final CoverageGaps gaps;
     private final LateRows lateRows;
     private final Map<String, Arrivals> received = new LinkedHashMap<>();
-    /** The dead-lettered and unrouted kanban, by microservice. */
+    /** The dead-lettered and unrouted kanban. AION calls both "parked". */
     private final Map<String, Arrivals> parked = new LinkedHashMap<>();
 
     private final Map<String, Placeholders> placeholders = new HashMap<>();
@@ -75,8 +76,8 @@ public final class Verdict implements Pipeline.Observer {
         String name = receiver.service();
         gaps.received(name, kanban);
         lateRows.received(name, kanban);
-        // Connectors do not run in a test. Predict a rejection instead: a connector rejects a kanban that lacks a field
-        // which its settings use as a placeholder.
+        // Connectors do not run in a test, so predict whether they would reject the kanban. A connector's settings may
+        // refer to fields of a kanban through placeholders. It rejects a kanban that lacks such a field.
         placeholders
                 .computeIfAbsent(name, _ -> Placeholders.of(wiring, name))
                 .rejectionReason(kanban.kanban())
