@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The result of a dry run, which feeds recorded kanban (messages) through a changed pipeline and compares the outputs
- * with the recorded ones. "Given up" means moved to the dead-letter queue.
+ * with the recorded ones. To dead-letter a kanban means to move it to the dead-letter queue.
  *
  * @param ran the microservices that ran, in pipeline order
  * @param watched the microservices that did not run, but have changed or may receive different kanban
@@ -47,13 +47,12 @@ public record Findings(List<ExecutedService> ran, List<ObservedService> watched,
     }
 
     /**
-     * Compares a microservice's outputs in the dry run with its recorded outputs.
+     * Compares a microservice's simulated outputs (those of the dry run) with its recorded outputs.
      *
-     * @param finished the number of recorded outputs; {@code wouldFinish} counts those of the dry run
-     * @param moreByKey the change in the number of outputs, for each connection key whose number differs
+     * @param moreByKey the simulated count minus the recorded count, for each connection key whose counts differ
      * @param givenUp the kanban that would be dead-lettered, grouped by reason
      * @param notCompared the number of outputs that were skipped at the start and end of the time range
-     * @param took the recorded mean time per kanban, or zero if unknown; {@code wouldTake} is that of the dry run
+     * @param took the recorded processing time per kanban, or zero if unknown
      */
     public record Outputs(
             long finished,
@@ -72,8 +71,9 @@ public record Findings(List<ExecutedService> ran, List<ObservedService> watched,
     /**
      * The criterion by which differences are grouped.
      *
-     * @param subject the connection key, field or rejection reason; empty for the default key
-     * @param earlier for {@link Type#KEY}, the previous connection key
+     * @param subject the connection key, field or rejection reason; empty for a new or missing output with the default
+     *     key
+     * @param earlier the recorded connection key if the key has changed, and otherwise empty
      */
     public record Kind(Type type, String subject, String earlier) {
         Kind(Type type, String subject) {
@@ -83,7 +83,8 @@ public record Findings(List<ExecutedService> ran, List<ObservedService> watched,
 
     /**
      * The type of a difference: an output is new, is missing, has another connection key or another field value, or an
-     * input is dead-lettered. {@code OTHER} collects the rest once the number of groups reaches its limit.
+     * input is dead-lettered ({@code GIVEN_UP}). {@code OTHER} collects the remaining differences once the number of
+     * groups reaches its limit.
      */
     public enum Type {
         NEW,
@@ -95,11 +96,12 @@ public record Findings(List<ExecutedService> ran, List<ObservedService> watched,
     }
 
     /**
-     * A microservice that did not run.
+     * A microservice that did not run. Only its inputs are compared.
      *
-     * @param got the number of recorded inputs; {@code wouldGet} counts those of the dry run
-     * @param changedProgram whether it is a changed program that the user chose not to run
-     * @param givenUp the kanban that lack a field that a placeholder in the microservice's settings refers to
+     * @param got the number of kanban that it received in the recording
+     * @param wouldGet the number of kanban that it would receive with the change
+     * @param changedProgram whether it is a program that would have run, had the user allowed it
+     * @param givenUp the kanban that it would dead-letter, because they lack a field that its settings require
      * @param gaveUpBefore the number of such kanban without the change, or 0 if unknown
      */
     public record ObservedService(

@@ -16,7 +16,7 @@ public final class FindingsJson {
 
     private FindingsJson() {}
 
-    /** Returns an object with the fields {@code differs}, {@code ran}, {@code watched} and {@code untried}. */
+    /** Returns an object with the fields "differs", "ran", "watched" and "untried". */
     public static Json of(Findings findings) {
         return Json.NULL
                 .with("differs", new Json.Bool(findings.differs()))

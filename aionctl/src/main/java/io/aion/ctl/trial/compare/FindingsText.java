@@ -33,6 +33,7 @@ public final class FindingsText {
                 .forEach(item -> byService
                         .computeIfAbsent(item.name(), _ -> new ArrayList<>())
                         .addFirst("not tried: " + item.reason().text()));
+        // Three spaces separate the columns.
         int width = byService.keySet().stream().mapToInt(String::length).max().orElse(0) + 3;
         List<String> lines = new ArrayList<>();
         byService.forEach((name, details) -> {

@@ -28,16 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutputComparison {
 
-    /** The maximum number of buffered outputs. Recording and dry run are never more than one batch apart. */
+    /** The maximum number of buffered outputs. The dry run lags behind the recording by at most one batch. */
     private static final int MAX_PENDING = 50_000;
 
     private static final int MAX_GROUPS = 20;
     private static final int EXAMPLE_WIDTH = 100;
 
-    /**
-     * The outputs of one event time that have no equal partner yet. In this class, {@code before} is the recording, and
-     * {@code after} is the dry run.
-     */
+    /** The outputs of one event time that have no equal partner yet. */
     private record UnpairedOutputs(List<OutputKanban> before, List<OutputKanban> after) {}
 
     /** The output statistics of either the recording or the dry run. */
@@ -105,7 +102,7 @@ final class OutputComparison {
                 pendingCount--;
                 before.add(isRecorded ? kanban : other);
                 after.add(isRecorded ? other : kanban);
-                // The three counts are: same, gone, added.
+                // The three counts are: unchanged, removed, added.
                 timeline.count(kanban.time(), 1, 0, 0);
                 if (unpaired.before().isEmpty() && unpaired.after().isEmpty()) {
                     pending.remove(kanban.time());
@@ -173,6 +170,7 @@ final class OutputComparison {
         }
         before.add(recorded);
         after.add(simulated);
+        // A changed output counts as one removed and one added.
         timeline.count(recorded.time(), 0, 1, 1);
         if (!recorded.key().equals(simulated.key())) {
             count(
@@ -203,8 +201,8 @@ final class OutputComparison {
     }
 
     /**
-     * Counts a difference in its group, which keeps its first example. Beyond {@link #MAX_GROUPS}, new kinds count as
-     * {@code OTHER}.
+     * Counts a difference in the group for its kind. A group keeps its first example. Once there are
+     * {@link #MAX_GROUPS} groups, new kinds count as {@code OTHER}.
      */
     static void count(Map<Kind, Difference> into, Kind wanted, Instant time, String example) {
         Kind kind = into.size() < MAX_GROUPS || into.containsKey(wanted) ? wanted : new Kind(Type.OTHER, "");

@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Predicts, for a dry run of a changed services.yml, how many kanban a built-in connector would reject. Placeholders in
- * the connector's settings refer to kanban fields, and it rejects a kanban that lacks a required one. Recorded kanban
- * are checked against the old settings, and the dry run's simulated kanban against the new ones.
+ * the connector's settings refer to kanban fields, and the connector rejects a kanban that lacks a required field.
+ * Recorded kanban are checked against the old settings, and the dry run's simulated kanban against the new settings.
  */
 final class PlaceholderComparison {
 

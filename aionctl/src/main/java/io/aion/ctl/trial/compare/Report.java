@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the {@link Findings} of a dry run, by comparing it with the recording for each microservice in the
- * {@link Scope}. {@code before} is the old pipeline, and {@code after} the changed one. For a microservice that runs,
- * the outputs are compared. For a "watched" one, which does not run, only the inputs are.
+ * {@link Scope}. For a microservice that runs, the outputs are compared. For an observed microservice, which does not
+ * run, only the inputs are compared.
  *
  * <p>A dry run feeds logged kanban, the recording, through a changed services.yml without side effects. Rules are
  * built-in microservices that may keep state; their look-back period is how long an input can influence their outputs.
@@ -44,9 +44,7 @@ public final class Report implements Pipeline.Observer {
     /** Whether the old pipeline is known. If not, {@link #before} is the same as {@link #after}. */
     private final boolean hasBaseline;
 
-    /**
-     * The time from which kanban are compared. If the rules have no saved state to rebuild, all kanban are compared.
-     */
+    /** The time from which kanban are compared. If the rules start without saved state, all kanban are compared. */
     private final Instant from;
 
     private final Map<String, OutputComparison> outputs = new LinkedHashMap<>();
@@ -54,7 +52,7 @@ public final class Report implements Pipeline.Observer {
     private final Map<String, String> oldNames = new HashMap<>();
     /** Reruns each old rule to count the kanban that it rejects, which the log does not record. Keyed by old name. */
     private final Map<String, EarlierRefusals> refusals = new HashMap<>();
-    /** Predicts which kanban each watched connector would reject for a missing field. Keyed by old name. */
+    /** Predicts which kanban each observed connector would reject for a missing field. Keyed by old name. */
     private final Map<String, PlaceholderComparison> placeholders = new HashMap<>();
 
     private final Map<String, Long> recordedInputs = new HashMap<>();
@@ -63,7 +61,7 @@ public final class Report implements Pipeline.Observer {
     private Instant end = Instant.MAX;
 
     /**
-     * Creates an empty report.
+     * Creates an empty collector.
      *
      * @param earlier the pipeline that processed the recorded kanban, if known
      * @param spanFrom the start of the time range; earlier kanban only rebuild the state of the rules
@@ -161,7 +159,7 @@ public final class Report implements Pipeline.Observer {
     }
 
     /**
-     * Completes the report.
+     * Completes the comparisons, and returns the findings.
      *
      * @param time the time up to which the recording is complete
      * @param unknownSenders the senders in the recording that are not in services.yml
@@ -221,14 +219,15 @@ public final class Report implements Pipeline.Observer {
         if (ran.received() == 0) {
             return Optional.of(Reason.NO_KANBAN);
         }
+        // The time range is too short if it ends before the look-back period of the first kanban has passed.
         return firstTime()
                 .filter(first -> first.plus(ran.memory()).isAfter(end))
                 .map(_ -> Reason.SHORT_SPAN);
     }
 
     /**
-     * Returns why a changed microservice did not run, or that a newly connected one received no kanban. Otherwise
-     * returns empty.
+     * Returns why a microservice that did not run is untried: it has changed, or it has a new incoming route but
+     * received no kanban. Otherwise returns empty.
      */
     private Optional<Reason> whyUntried(ObservedService one) {
         if (scope.changed().contains(one.name())) {
@@ -236,6 +235,7 @@ public final class Report implements Pipeline.Observer {
                     .microservice(one.name())
                     .flatMap(Microservice::readyMade)
                     .isPresent();
+            // The user did not allow the program, or it is a built-in connector, or else it is a source of kanban.
             return Optional.of(one.changedProgram() ? Reason.PROGRAM : readyMade ? Reason.READY_MADE : Reason.SOURCE);
         }
         return scope.rewired().contains(one.name()) && one.got() + one.wouldGet() == 0

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  *
  * @param runs the microservices that run in the dry run: changed or requested ones, and the rules downstream of them
  * @param watched the microservices that do not run, but have changed or may receive different kanban
- * @param heldBack the watched programs that would run if the user allowed it
+ * @param heldBack the observed programs that would run if the user allowed it
  * @param changed the microservices whose settings or program have changed
  * @param rewired the microservices that have a new incoming route
  */
@@ -55,7 +55,7 @@ public record Scope(
                 }
                 (after.isRule(name) || (program && allowed.test(name)) ? runs : watched).add(name);
             }
-            // If the routes have changed, watch the old and the new receivers. "_ -> false" selects only direct
+            // If the routes have changed, observe the old and the new receivers. "_ -> false" selects only direct
             // receivers.
             if (old.filter(previous -> !previous.nextService().equals(service.nextService()))
                     .isPresent()) {
@@ -69,7 +69,7 @@ public record Scope(
         Set<String> removed = new LinkedHashSet<>(before.services().keySet());
         after.services().values().forEach(service -> removed.removeAll(List.of(service.name(), service.renamedFrom())));
         watched.addAll(before.downstream(removed, _ -> false));
-        // Rules have no side effects, so every affected rule runs. Receivers that are not rules are only watched.
+        // Rules have no side effects, so every affected rule runs. Receivers that are not rules are only observed.
         watched.stream().filter(after::isRule).forEach(runs::add);
         Set<String> downstream = after.downstream(Set.copyOf(runs), after::isRule);
         downstream.stream().filter(after::isRule).forEach(runs::add);

@@ -7,18 +7,18 @@ import java.util.TreeMap;
 
 /**
  * A histogram of one microservice's outputs over time, which compares a dry run with the recording. The buckets widen
- * as needed, so its size is bounded.
+ * as needed, so their number is bounded.
  */
 public final class Timeline {
 
     private static final int MAX_MARKS = 200;
 
     /**
-     * One bucket. A changed output counts as both gone and added.
+     * One bucket. A changed output counts as both removed and added.
      *
      * @param first the event time of the earliest output
      * @param last the event time of the latest output
-     * @param same the number of outputs that are equal in both
+     * @param same the number of outputs that are equal in the recording and the dry run
      * @param gone the number of outputs that only the recording has
      * @param added the number of outputs that only the dry run has
      */

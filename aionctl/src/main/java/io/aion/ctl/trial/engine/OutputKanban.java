@@ -34,9 +34,9 @@ public record OutputKanban(
     }
 
     /**
-     * Returns whether this kanban is in a time range that starts at {@code from}. Uses the event time, which is the
-     * same in the log and in a dry run. Uses the send time for data that is over 30 s late, such as from a data
-     * logger's file.
+     * Returns whether this kanban is in a time range that starts at {@code from}. The event time decides, because it is
+     * the same in the log and in a dry run. For data that was sent over 30 s after its event time, such as from a data
+     * logger's file, the send time decides.
      */
     public boolean isSince(Instant from) {
         return !time.isBefore(from)
@@ -53,7 +53,7 @@ public record OutputKanban(
         return new OutputKanban(other, id, flow, time, at, kanban, receiver, work, parent);
     }
 
-    /** Formats the route so far, such as {@code press -> too-high -(raised)->}. */
+    /** Formats the route so far, such as {@code press -> too-high -(raised)->}. Connection keys are in parentheses. */
     public String route() {
         Deque<String> steps = new ArrayDeque<>();
         for (OutputKanban step = this; step != null; step = step.parent) {

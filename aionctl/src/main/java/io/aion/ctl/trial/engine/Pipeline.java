@@ -33,7 +33,7 @@ public final class Pipeline {
         /** Called when a microservice that runs here produces an output. */
         default void finished(OutputKanban kanban) {}
 
-        /** Called when a microservice rejects a kanban, or sends one whose connection key has no route. */
+        /** Called when a kanban would be parked: a microservice rejects it, or no route matches an output's key. */
         void parked(String service, OutputKanban kanban, String reason);
     }
 
@@ -84,8 +84,8 @@ public final class Pipeline {
     }
 
     /**
-     * Starts the rules, at the time of their initial state or else at the given time. The first kanban does this
-     * implicitly, and later calls have no effect.
+     * Starts the rules at the time of their initial state, or at the given time if there is no such state. The first
+     * {@link #feed} calls this method, and later calls have no effect.
      */
     public void begin(Instant time) {
         if (!started) {
@@ -119,7 +119,10 @@ public final class Pipeline {
         run(until, true);
     }
 
-    /** Returns the rules upstream of a rule. Omits rules in a loop with it, because they would wait for each other. */
+    /**
+     * Returns the rules upstream of the named rule. Omits rules that are in a loop with the named rule, because they
+     * would wait for each other.
+     */
     private List<RuleStage> upstreamRules(String name, Set<String> runs) {
         Set<String> before = wiring.upstream(Set.of(name), runs::contains);
         Set<String> after = wiring.downstream(Set.of(name), runs::contains);
@@ -134,7 +137,11 @@ public final class Pipeline {
         return rules;
     }
 
-    /** Lets each stage handle its queue, senders first, and repeats this until all queues are empty. */
+    /**
+     * Lets each stage handle its queue, senders first, and repeats this until all queues are empty.
+     *
+     * @param last whether this is the final batch, after which the stages stop
+     */
     private void run(Instant until, boolean last) {
         batchCount = 0;
         int rounds = 0;
@@ -174,8 +181,8 @@ public final class Pipeline {
         List<Instance> receivers = wiring.receivers(kanban);
         for (Instance receiver : receivers) {
             observer.received(receiver, kanban);
-            // Skip an injected kanban (one whose sender does not run here) if the receiver's initial state already
-            // includes it.
+            // Queue a kanban unless the receiver's initial state already includes it. That state can include only
+            // injected kanban, whose sender does not run here.
             if (running.get(receiver) instanceof StageQueue queue
                     && (running.containsKey(kanban.sender()) || !start.includes(receiver, kanban))) {
                 queue.waiting().add(kanban);

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The metadata fields that the placeholders in a built-in connector's settings require. They predict which kanban the
- * connector would reject, without running it.
+ * The metadata fields that the placeholders in a built-in connector's settings require. A dry run uses them to predict
+ * which kanban the connector would reject, without running it.
  *
  * @param fields maps each field's path to the path of a setting that uses it
  */
@@ -25,8 +25,8 @@ public record Placeholders(Map<String, String> fields) {
             Pattern.compile("(?U)(?<!\\$)\\{(?!\\p{XDigit}{8}-)([^\\W\\d][^{}\"\\n?,:]*)}");
 
     /**
-     * Returns a connector's required fields. Returns none for rules and users' programs, including copied connectors,
-     * whose code may differ.
+     * Returns a connector's required fields. Returns no fields for a rule or a user's program. A user's copy of a
+     * connector counts as a program, because its code may differ.
      */
     public static Placeholders of(Wiring wiring, String name) {
         Map<String, String> fields = new LinkedHashMap<>();
@@ -40,6 +40,7 @@ public record Placeholders(Map<String, String> fields) {
                                     ? list
                                     : List.of();
                     connector.values().forEach((path, text) -> {
+                        // The schema lists top-level settings, so compare the first segment of the path.
                         if (templated.contains(path.replaceFirst("\\..*", ""))) {
                             REQUIRED.matcher(text).results().forEach(found -> fields.putIfAbsent(found.group(1), path));
                         }
@@ -57,8 +58,8 @@ public record Placeholders(Map<String, String> fields) {
     }
 
     /**
-     * Returns whether the path is a literal key, or leads to a nested value as {@code rows.0.id} or {@code rows[0].id}
-     * does.
+     * Returns whether the metadata has the path as a literal key, or as a nested value. A nested path can be written as
+     * {@code rows.0.id} or {@code rows[0].id}.
      */
     private static boolean has(Map<String, ?> metadata, String path) {
         return metadata.containsKey(path)

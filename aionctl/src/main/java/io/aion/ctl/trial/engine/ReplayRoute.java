@@ -39,9 +39,9 @@ public record ReplayRoute(List<String> sources, List<String> runs) {
     }
 
     /**
-     * Throws {@link CommandFailedException} if a rule on the route emits a kanban for each input and remembers field
-     * values between them. These values may be older than the log, so only a snapshot of the rule's state can restore
-     * them.
+     * Throws {@link CommandFailedException} if a rule on the route emits a kanban for each input, and remembers field
+     * values from earlier inputs. Such values may be older than the log, so only a snapshot of the rule's state can
+     * restore them.
      */
     public void requireNoKeptFields(Wiring wiring) {
         for (String name : runs) {
@@ -75,7 +75,8 @@ public record ReplayRoute(List<String> sources, List<String> runs) {
 
     private static void validateTarget(Microservice target, Set<String> targets, Wiring wiring) {
         String name = target.name();
-        // A target is the live microservice, so its outputs really reach the next microservices.
+        // A target is the live microservice, so its outputs really reach its receivers. "_ -> false" selects only
+        // direct receivers.
         Set<String> next = wiring.downstream(Set.of(name), _ -> false);
         next.removeAll(targets);
         if (target.readyMade()

@@ -88,7 +88,9 @@ final class RuleStage implements Stage {
         advance(run, until, last ? 0 : SLACK_MILLIS, results);
     }
 
-    /** Advances the clock from timer to timer. A schedule would treat one large jump as downtime. */
+    /**
+     * Advances the clock from timer to timer, because a {@code schedule} rule would treat one large jump as downtime.
+     */
     private void advance(RuleRun running, Instant until, long slack, Results results) {
         long end = until.toEpochMilli();
         while (running.nextTime().orElse(Long.MAX_VALUE) <= end - slack) {
@@ -98,10 +100,7 @@ final class RuleStage implements Stage {
         now = Math.max(now, end);
     }
 
-    /**
-     * Returns whether, just before the time {@code at}, a window was open that ends between {@code from} and
-     * {@code until}.
-     */
+    /** Returns whether a window that ends between {@code from} and {@code until} was open just before {@code at}. */
     private boolean hadOpenWindow(long from, long until, long at) {
         Map.Entry<Long, NavigableSet<Long>> snapshot = windowEnds.lowerEntry(at);
         return snapshot != null && snapshot.getValue().ceiling(from) instanceof Long end && end <= until;
@@ -115,8 +114,8 @@ final class RuleStage implements Stage {
     }
 
     /**
-     * Passes outputs on. An output with its input's event time continues that input's flow (a chain of kanban that
-     * derive from each other). Any other, such as a window's result, starts a new flow.
+     * Passes outputs to the listener. An output with its input's event time continues that input's flow (a chain of
+     * kanban that derive from each other). Any other output, such as a window's result, starts a new flow.
      */
     private void emit(List<Output> outputs, @Nullable OutputKanban parent, Results results) {
         recordWindowEnds();

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of the state of a device's rules (built-in microservices such as alarms). A dry run starts from it, and
- * replays the logged kanban that it does not include yet.
+ * A snapshot of the state of a device's rules (built-in microservices such as alarms). A dry run starts from the
+ * snapshot, and replays the logged kanban that the snapshot does not include yet.
  */
 public record StartState(Instant at, Map<Instance, RuleInstanceState> rules) {
 
@@ -37,14 +37,15 @@ public record StartState(Instant at, Map<Instance, RuleInstanceState> rules) {
     }
 
     /**
-     * Returns whether the snapshot already includes a kanban. A kanban that was still queued is older than the
-     * snapshot, but not included.
+     * Returns whether the snapshot already includes a kanban. The snapshot's own time is not enough to decide this: a
+     * kanban that was still queued then is older than the snapshot, but not included.
      */
     boolean includes(Instance receiver, OutputKanban kanban) {
         if (rules.isEmpty()) {
             return false;
         }
         String sender = kanban.sender().service() + "." + kanban.sender().number();
+        // Compare with the sender's last included kanban. If there is none, compare with the snapshot's time.
         return !kanban.at()
                 .isAfter(
                         rules.get(receiver) instanceof RuleInstanceState state

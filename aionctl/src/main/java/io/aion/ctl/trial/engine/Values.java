@@ -12,7 +12,7 @@ public final class Values {
     private Values() {}
 
     /**
-     * Returns each leaf value by its path, such as {@code bar.max} or {@code rows.0.most}. An empty list or map is a
+     * Returns each leaf value by its path, such as {@code bar.max} or {@code rows.0.id}. An empty list or map is a
      * leaf.
      */
     public static Map<String, @Nullable Object> byPath(Map<String, ? extends @Nullable Object> metadata) {

@@ -31,8 +31,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The routing graph of a services.yml. It uses the same {@link InstanceRoutes} as the topology on RabbitMQ. A receiver
- * on a device outside this file is named {@code DEVICE/NAME}.
+ * The wiring of a services.yml: a graph of which microservice sends to which. It uses the same {@link InstanceRoutes}
+ * as the topology on RabbitMQ. A receiver on a device outside this file is named {@code DEVICE/NAME}.
  *
  * <p>Tests and dry runs use the graph to route kanban in memory. They run only selected microservices: rules (built-in
  * microservices that only compute), and programs in a sandbox.
@@ -69,8 +69,8 @@ public final class Wiring {
     }
 
     /**
-     * Returns a copy whose rules read their {@code limits} files from this folder. {@link #rule} throws {@link CommandFailedException}
-     * for an invalid file.
+     * Returns a copy whose rules read their limits files from this folder. {@link #rule} throws
+     * {@link CommandFailedException} for an invalid file.
      */
     public Wiring withLimits(Supplier<Path> folder) {
         return new Wiring(file, workers, name -> {
@@ -106,8 +106,8 @@ public final class Wiring {
     }
 
     /**
-     * Returns whether the microservice can run in a sandbox: a user's program that receives kanban, or a model that
-     * scores readings. Copies of connectors that access external systems can't.
+     * Returns whether the microservice is a program that can run in a sandbox: a user's program that receives kanban,
+     * or a model that scores readings. Returns false for a user's copy of a connector that accesses external systems.
      */
     public boolean isProgram(String name) {
         return file.microservice(name)
@@ -179,7 +179,7 @@ public final class Wiring {
         return receivers;
     }
 
-    /** Returns whether a kanban without a receiver ends its flow as intended, rather than being unrouted. */
+    /** Returns whether a kanban without a receiver is the intended end of its flow, rather than a routing error. */
     public boolean endsFlow(OutputKanban kanban) {
         return routes.endsFlow(kanban.sender().service(), kanban.key());
     }
@@ -190,22 +190,22 @@ public final class Wiring {
     }
 
     /**
-     * Returns the microservices downstream of {@code names}. The search continues only past those that match
-     * {@code through}.
+     * Returns the microservices downstream of {@code names}. The search includes each microservice that it reaches, but
+     * continues past it only if {@code through} accepts it.
      */
     public Set<String> downstream(Collection<String> names, Predicate<String> through) {
         return reachable(names, next, through);
     }
 
     /**
-     * Returns the microservices upstream of {@code names}. The search continues only past those that match
-     * {@code through}.
+     * Returns the microservices upstream of {@code names}. The search includes each microservice that it reaches, but
+     * continues past it only if {@code through} accepts it.
      */
     public Set<String> upstream(Collection<String> names, Predicate<String> through) {
         return reachable(names, previous, through);
     }
 
-    /** Returns the microservices in topological order, as far as loops allow. */
+    /** Returns the microservices with each sender before its receivers, as far as loops allow. */
     public List<String> sendersFirst() {
         List<String> order = new ArrayList<>();
         Set<String> seen = new HashSet<>();

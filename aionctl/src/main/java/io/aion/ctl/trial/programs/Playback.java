@@ -20,16 +20,18 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Feeds recorded kanban into a simulated {@link Pipeline}, in which only some microservices run. The recorded outputs
- * of the other microservices are their input.
+ * Feeds recorded kanban into a simulated {@link Pipeline}, in which only some microservices run. Their inputs are the
+ * recorded outputs of the microservices that do not run.
  *
  * <p>A <em>program</em> is a microservice with its own process, unlike a rule, which is built into AION. A kanban that
- * may reach a program gets copies of its files. If they are gone, the kanban is skipped, and so are the recorded
- * outputs of the running microservices in its flow.
+ * may reach a program gets copies of its files. If the files no longer exist, the kanban is skipped. The later outputs
+ * of its flow are skipped too, if they were recorded for a microservice that runs.
  */
 public final class Playback {
 
-    /** The number of skipped flows to remember. It is enough, because a flow's kanban are close together in the log. */
+    /**
+     * The number of skipped flows to remember. A limit is safe, because a flow's kanban are close together in the log.
+     */
     private static final int MAX_SKIPPED_FLOWS = 100_000;
 
     private static final int MAX_UNKNOWN = 20;
@@ -46,7 +48,6 @@ public final class Playback {
     private long delivered;
     private long skipped;
 
-    /** Creates a playback for a pipeline in which the microservices {@code runs} run. */
     public Playback(Wiring wiring, Set<String> runs, Programs programs) {
         this.wiring = wiring;
         this.runs = runs;
@@ -101,7 +102,7 @@ public final class Playback {
                 delivered++;
             }
             recorded.accept(kanban);
-            // True means that all earlier kanban are processed, so their files are no longer needed.
+            // feed() returns true once all earlier kanban are processed, so the copies of their files can be deleted.
             if (pipeline.feed(complete.get())) {
                 programs.deleteCopies();
             }

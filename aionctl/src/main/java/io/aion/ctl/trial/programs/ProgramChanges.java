@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 /** Detects whether a program next to {@code services.yml} has changed since it handled the recorded kanban. */
 public final class ProgramChanges {
 
-    /** Generated folders, whose changes are ignored. */
+    /** Changes in these folders are ignored. */
     private static final Set<String> GENERATED = Set.of("__pycache__", "node_modules");
 
     private ProgramChanges() {}
 
     /**
-     * Returns whether a file of the program was modified after the given time. A command argument such as
-     * {@code detector} also refers to the file {@code detector.py}.
+     * Returns whether a file of the program was modified after the given time. Checks the program's folders (for a
+     * built-in connector, the files that its settings name), and the scripts that its command names. A command argument
+     * such as {@code detector} refers to a script such as {@code detector.py}.
      */
     public static boolean changedSince(Instant time, Microservice service, Path servicesDir) {
         Stream<File> folders = (service.readyMadeProgram().isPresent()

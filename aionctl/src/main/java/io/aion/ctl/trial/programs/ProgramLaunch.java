@@ -64,6 +64,7 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
         Path directory = directory(sandbox);
         Map<String, String> variables = variables(sandbox);
         List<String> command = new ArrayList<>();
+        // A built-in connector starts through AION's launcher. Other programs use their command, or else ./run.
         service.readyMadeProgram()
                 .map(name -> List.of(
                         env.variable("AION_SCRIPTS") + "/../microservices/run",
@@ -73,6 +74,7 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
                 .orElse(service.command().isEmpty() ? List.of("./run") : service.command())
                 .forEach(part -> command.add(Expansion.expand(part, variables)));
         String program = command.getFirst();
+        // Use the first of three possible locations where the executable exists.
         if (program.contains("/")) {
             Stream.of(directory.resolve(program), servicesDir.resolve(program), directory.resolveSibling(program))
                     .filter(Files::exists)
@@ -137,7 +139,7 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
             readyMade.values().forEach((path, value) -> settings.put(path, expand(value, all)));
             all.put(ReadyMade.VARIABLE, readyMade.json(settings));
         });
-        // Set these again, because `env` may have pointed them to the real servers.
+        // Set the sandbox's variables again, because `env` in services.yml may have pointed them to the real servers.
         all.putAll(sandbox.variables());
         return all;
     }
@@ -157,6 +159,7 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
         }
     }
 
+    /** Returns the AION_HOME of the live installation, rather than that of the sandbox. */
     private Path realHome() {
         return Path.of(env.variable("AION_HOME").isEmpty() ? "/var/lib/aion" : env.variable("AION_HOME"));
     }

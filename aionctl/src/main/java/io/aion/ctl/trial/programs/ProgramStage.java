@@ -50,15 +50,15 @@ import org.jspecify.annotations.Nullable;
 final class ProgramStage implements Stage {
 
     /**
-     * How long to wait for a handler's further outputs. Later ones are collected with the next batch, or at the end.
+     * How long to wait for a handler's further outputs. Later outputs are collected with the next batch, or at the end.
      */
     private static final long BURST_MILLIS = 25;
     /**
-     * The maximum number of starts without an answer. It allows for a poison kanban, which the client library
-     * dead-letters after it has crashed five processes.
+     * The maximum number of process starts without an answer. It must exceed five: if a kanban crashes the program, the
+     * client library dead-letters that kanban after five crashes.
      */
     private static final int MAX_STARTS = 7;
-    /** A client gives its handler 10 s after SIGTERM. */
+    /** Exceeds the 10 s that the client library gives its handler after SIGTERM. */
     private static final long STOP_SECONDS = 15;
 
     /** As in production, timers fire this much later, to allow for kanban that are still in transit. */
@@ -94,8 +94,8 @@ final class ProgramStage implements Stage {
                 send(kanban);
                 awaitAnswers(until, results);
             }
-            // The journal file exists only if the program uses state or timers. Send ticks only then, because a client
-            // library without timers may not understand them.
+            // A tick tells the program the simulated time. Send ticks only if the journal file shows that the program
+            // uses state or timers, because a client library without timers may not understand ticks.
             if (process != null && Files.exists(launch.journal(sandbox.get()))) {
                 tick(last ? until : until.minus(SLACK));
                 awaitAnswers(until, results);
@@ -196,8 +196,8 @@ final class ProgramStage implements Stage {
     }
 
     /**
-     * Stops the program, and collects its last outputs. The program exits only after RabbitMQ has confirmed them, so an
-     * end marker that is published afterwards arrives last.
+     * Stops the program, and collects its last outputs. The program exits only after RabbitMQ has confirmed its
+     * outputs. An end marker that is published after the exit therefore arrives last.
      */
     private void stop(Process running, Instant until, Results results) throws IOException, InterruptedException {
         running.descendants().forEach(ProcessHandle::destroy);
@@ -246,9 +246,9 @@ final class ProgramStage implements Stage {
             OutputKanban parent = trail.parents().isEmpty()
                     ? null
                     : inputs.get(trail.parents().getFirst());
-            // The time for an output that answers no input. A timer's output has a parent id, and its flow id holds the
-            // simulated time. A flow that the program starts itself has no parent, and its id holds the real time, so
-            // use `until` instead.
+            // This time is used only for an output that answers no input. A timer's output has a parent id, and its
+            // flow id encodes the simulated time. If the program starts a flow itself, the flow id encodes the real
+            // time, so use `until` instead.
             Instant time = trail.parents().isEmpty() ? until : timeOf(trail.flow(), until);
             results.finished(new OutputKanban(
                     new Names.Instance(launch.service().name(), key.number()),
@@ -279,12 +279,14 @@ final class ProgramStage implements Stage {
             // An earlier test may have left state and queued kanban behind.
             Files.deleteIfExists(launch.journal(sandbox.get()));
             channel.queueDelete(launch.queue());
+            // Durable, not exclusive, not auto-delete.
             channel.queueDeclare(launch.queue(), true, false, false, Map.of());
             channel.exchangeDelete(launch.exchange());
             channel.exchangeDeclare(launch.exchange(), BuiltinExchangeType.FANOUT);
             channel.exchangeDeclare(Names.DEAD, BuiltinExchangeType.DIRECT);
             channel.queueBind(replyQueue, launch.exchange(), "");
             channel.queueBind(replyQueue, Names.DEAD, launch.queue());
+            // Consume with automatic acknowledgement.
             channel.basicConsume(replyQueue, true, (_, message) -> deliveries.add(message), _ -> {});
         }
         return channel;

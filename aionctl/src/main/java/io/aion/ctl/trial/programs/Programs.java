@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class Programs implements AutoCloseable {
 
     /**
-     * The subfolder of Data for copies of input files. It can't clash with an instance's folder, whose name ends in a
-     * number.
+     * The subfolder of Data for copies of input files. Its name can't clash with an instance's folder, because those
+     * end in a number.
      */
     private static final String INPUT_FOLDER = "given";
 
@@ -55,8 +55,8 @@ public final class Programs implements AutoCloseable {
     }
 
     /**
-     * Creates the stage that represents one instance in the simulated pipeline. Its process starts with its first
-     * kanban.
+     * Creates the stage that represents one instance in the simulated pipeline. The instance's process starts when the
+     * first kanban arrives.
      */
     public Stage stage(Microservice service, int number) {
         ProgramStage stage =
@@ -66,8 +66,9 @@ public final class Programs implements AutoCloseable {
     }
 
     /**
-     * Returns a recorded kanban that refers to copies of its files, to protect the originals. Returns empty if files
-     * are missing, or if the kanban has payloads (binary data stored outside it), which are not recorded.
+     * Copies the files of a recorded kanban to protect the originals, and returns a kanban that refers to the copies.
+     * Returns empty if files are missing, or if the kanban has payloads (binary data stored outside it), which are not
+     * recorded.
      */
     public Optional<OutputKanban> withFiles(OutputKanban kanban, Json entry, Recording recording) {
         if (kanban.kanban().metadata().containsKey(Entries.PAYLOADS)) {
@@ -117,6 +118,7 @@ public final class Programs implements AutoCloseable {
                         .noneMatch(path -> path.startsWith(home))) {
             return Optional.of(kanban);
         }
+        // The kanban refers to the sandbox. If only its dataPath does, clear the dataPath.
         return kanban.fileList().isEmpty() ? Optional.of(kanban.withFiles("", List.of())) : Optional.empty();
     }
 

@@ -11,17 +11,18 @@ import java.util.stream.Stream;
 
 /**
  * Converts between recording entries and CSV columns. A metadata column is named by its path, such as {@code bar.max}
- * or {@code rows.0.most}. A backslash escapes a dot within a name, and a nested name that looks like a list index.
+ * or {@code rows.0.id}. A backslash escapes a dot within a field name. A backslash also marks a nested field name that
+ * consists of digits, which would otherwise be read as a list index.
  *
  * <p>A recording holds the logged kanban of a time range. Each entry is one kanban as a JSON object, and becomes one
  * row.
  */
 final class CsvColumns {
 
-    /** The leading columns, which are always written. */
+    /** These columns are always written. */
     static final List<String> LEADING = List.of("at", "service", "number", "key", "flow", "id");
 
-    /** The trailing columns, which are written only if some kanban has a value for them. */
+    /** These columns are written only if some kanban has a value for them. */
     static final List<String> TRAILING = List.of(
             "toService", "toDevice", "dataPath", "fileList", "priorSuccess", "startAt", "finishAt", "entered", "left");
 
@@ -37,6 +38,7 @@ final class CsvColumns {
      */
     static Map<String, Json> toColumns(Json entry) {
         Map<String, Json> values = new LinkedHashMap<>();
+        // Omit a trailing column whose value is empty or false.
         Stream.concat(LEADING.stream(), TRAILING.stream())
                 .filter(name -> !List.of("", "[]", "false").contains(entry.text(name)) || LEADING.contains(name))
                 .forEach(name -> values.put(name, entry.at(name)));
@@ -83,7 +85,7 @@ final class CsvColumns {
         return subtree(List.copyOf(values.entrySet()), 0);
     }
 
-    /** Builds the subtree for values whose paths share their first {@code depth} steps. */
+    /** Builds the subtree for values whose paths share their first {@code depth} segments. */
     private static Json subtree(List<Map.Entry<List<Object>, Json>> values, int depth) {
         if (values.size() == 1 && values.getFirst().getKey().size() == depth) {
             return values.getFirst().getValue();

@@ -23,12 +23,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a CSV recording from {@link CsvWriter} or from a spreadsheet. Only the columns {@code at} and {@code service}
- * are required. Lines above the header are skipped.
+ * Parses a CSV recording from {@link CsvWriter} or from a spreadsheet. Only the columns "at" and "service" are
+ * required. Lines above the header are skipped.
  */
 final class CsvReader {
 
-    /** Finds the column {@code at} in a header. Groups 1 and 2 capture the delimiters before and after it. */
+    /** Finds the column "at" in a header. Groups 1 and 2 capture the delimiters before and after it. */
     private static final Pattern AT_COLUMN =
             Pattern.compile("(?i)(?:^|([,;\t|]))[\" \u00A0]*at[\" \u00A0]*(?:([,;\t|])|$)");
 
@@ -40,7 +40,9 @@ final class CsvReader {
     private final Map<String, Instant> latest = new HashMap<>();
 
     private CsvRows rows = new CsvRows(',');
-    /** The path of each column, which is empty for an unnamed column. */
+    /**
+     * The path of each column within an entry. An unnamed column has an empty path. Empty until the header is found.
+     */
     private List<List<Object>> paths = List.of();
     /** Whether the file has AION's own format, in which {@code 1,5} is a string and spaces are significant. */
     private boolean verbatim;
@@ -88,6 +90,7 @@ final class CsvReader {
         List<String> header = rows.parseLine(line);
         verbatim = rows.delimiter == ',' && header.containsAll(CsvColumns.LEADING);
         List<String> names = new ArrayList<>(cells(header));
+        // Accept the required columns in any case, such as "At".
         REQUIRED.stream()
                 .filter(needed -> !names.contains(needed))
                 .forEach(needed -> names.replaceAll(name -> name.equalsIgnoreCase(needed) ? needed : name));
@@ -137,7 +140,10 @@ final class CsvReader {
         return entry.at("flow").isNull() ? entry.with("flow", entry.at("id")) : entry;
     }
 
-    /** Finds the decimal separator for an ambiguous cell such as 1.234, from the other numbers in the whole file. */
+    /**
+     * Guesses the decimal separator of an ambiguous cell such as 1.234, from the other numbers in the whole file. If
+     * they are inconclusive, assumes a point in a comma-separated file.
+     */
     private Optional<Character> decimalMark(String cell) {
         if (decimalMarks == null) {
             decimalMarks = marksInFile();

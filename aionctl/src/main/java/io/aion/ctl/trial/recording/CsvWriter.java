@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes a recording as a table for a spreadsheet (RFC 4180): a row for each kanban, and a column for each field of the metadata. */
+/**
+ * Writes a recording (logged kanban) as CSV for a spreadsheet, following RFC 4180. Each kanban is a row, and each
+ * metadata field is a column.
+ */
 final class CsvWriter {
 
     private static final int MAX_COLUMNS = 1_000;
@@ -23,6 +26,7 @@ final class CsvWriter {
     private CsvWriter() {}
 
     static void write(Recording recording, Path file) throws IOException {
+        // The first pass collects the columns, and the second writes the rows.
         Set<String> found = new LinkedHashSet<>(CsvColumns.LEADING);
         recording.read(entry -> {
             found.addAll(CsvColumns.toColumns(entry).keySet());

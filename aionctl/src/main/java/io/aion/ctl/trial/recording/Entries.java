@@ -22,10 +22,14 @@ public final class Entries {
     private Entries() {}
 
     /**
-     * Returns whether an entry is a regular kanban. Excludes receipts (notes that an input was handled without an
-     * output), which have no key, and unreadable messages, which have an error in {@code bad}. Also excludes the notes
-     * that AION logs under the sender {@code ByHand.SERVICE} when a user resends or drops a dead letter, or replays a
-     * kanban.
+     * Returns whether an entry is a regular kanban. Three kinds of entry are not:
+     *
+     * <ul>
+     *   <li>A receipt, which has no key. It records that an input was handled without an output.
+     *   <li>An unreadable message, which has an error in {@code bad}.
+     *   <li>A note from the sender {@code ByHand.SERVICE}. AION logs one when a user resends or drops a dead letter, or
+     *     replays a kanban.
+     * </ul>
      */
     public static boolean isKanban(Json entry) {
         boolean isNote = entry.text("service").equals(ByHand.SERVICE)
@@ -72,8 +76,8 @@ public final class Entries {
     }
 
     /**
-     * Returns a unique relative name for each file. Absolute paths and paths with {@code ..} keep only their last
-     * segment.
+     * Returns a unique relative name for each file of an entry. Absolute paths and paths with {@code ..} keep only
+     * their last segment.
      */
     static List<String> fileNames(Json entry) {
         List<String> names = new ArrayList<>();

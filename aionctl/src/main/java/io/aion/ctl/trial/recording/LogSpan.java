@@ -25,12 +25,12 @@ import java.util.function.Consumer;
 public final class LogSpan implements Recording {
 
     private static final int PAGE_SIZE = 1_000;
-    /** The target size of a slice, in pages. Slices are held in memory, so their duration adapts to the kanban rate. */
+    /** Slices are held in memory, so their duration adapts to the kanban rate to stay near this size. */
     private static final int SLICE_PAGES = 4;
 
     private static final Duration MIN_SLICE = Duration.ofMillis(1);
 
-    /** The entries of one time slice. {@code length} is the duration to try for the next slice. */
+    /** The entries of one time slice, and the duration to try for the next slice. */
     private record Slice(List<Json> entries, Instant end, Duration length) {}
 
     private final AionApi api;
@@ -109,7 +109,8 @@ public final class LogSpan implements Recording {
     }
 
     /**
-     * Reads the next slice, halving its duration until it is small enough. After a sparse slice, the duration doubles.
+     * Reads the next slice, and halves its duration until the slice is small enough. After a slice with less than half
+     * the target size, the duration doubles.
      */
     private Slice slice(Instant start, Duration wanted) {
         for (Duration length = wanted; ; length = length.dividedBy(2).truncatedTo(ChronoUnit.MICROS)) {

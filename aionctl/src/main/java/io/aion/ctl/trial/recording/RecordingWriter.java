@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Writes a recording into a file: as CSV if its name ends with {@code .csv}, else as JSON Lines. Only its owner may read it. */
+/**
+ * Writes a recording to a file: as CSV if the name ends with {@code .csv}, and otherwise as JSON Lines. Only the file's
+ * owner may read the file.
+ */
 public final class RecordingWriter {
 
     private final Recording recording;
@@ -25,7 +28,9 @@ public final class RecordingWriter {
     private long skipped;
 
     /**
-     * Creates a writer. With {@code withFiles}, it also copies the kanban's files into the folder {@code FILE.files}.
+     * Creates a writer.
+     *
+     * @param withFiles whether to also copy each kanban's files into the folder {@code FILE.files}
      */
     public RecordingWriter(Recording recording, Path file, boolean withFiles) {
         this.recording = recording;

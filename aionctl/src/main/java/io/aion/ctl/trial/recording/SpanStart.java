@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The starting point of a dry run or replay. The rules' state is rebuilt from a snapshot and the kanban logged since
- * then.
+ * The starting point of a dry run or replay over a time span of the log. The state of the rules (built-in microservices
+ * such as alarms) is rebuilt from a snapshot and the kanban logged after it.
  *
  * @param known whether the state can be rebuilt; if not, the rules start empty
  * @param readFrom the time from which to read the log
- * @param knownFrom if the state is unknown, the earliest later start time for which it is known
+ * @param knownFrom if the state can't be rebuilt, the earliest later start time for which it can
  */
 public record SpanStart(boolean known, StartState state, Instant readFrom, Optional<Instant> knownFrom) {
 
@@ -31,12 +31,15 @@ public record SpanStart(boolean known, StartState state, Instant readFrom, Optio
     /** How long before a snapshot to start reading, to include kanban that were still queued at that time. */
     private static final Duration QUEUE_MARGIN = Duration.ofMinutes(1);
 
-    /** Returns a starting point without state. */
+    /** Returns a starting point at which the rules start empty. */
     public static SpanStart unknown(Instant from) {
         return new SpanStart(false, StartState.NONE, from, Optional.empty());
     }
 
-    /** Finds the device's last usable snapshot before the given time. */
+    /**
+     * Finds the starting point for a span that begins at {@code from}, using the device's last snapshot before that
+     * time. If no snapshot is usable, the result has no state.
+     */
     public static SpanStart find(AionApi api, Instant from) {
         List<Json> all = snapshots(api);
         // The index of the last snapshot at or before `from`, or -1 if all are later.

@@ -42,7 +42,10 @@ final class SpreadsheetCells {
         return OUTER_SPACES.matcher(cell).replaceAll("");
     }
 
-    /** Returns the decimal separators with which the cell is a valid number. For 12 and for 1,234 that is both. */
+    /**
+     * Returns each decimal separator (point or comma) with which the cell is a valid number. For example, 12 and 1,234
+     * are valid with both, and 1,5 only with the comma.
+     */
     static List<Character> decimalMarks(String cell) {
         return Stream.of('.', ',')
                 .filter(mark -> NUMBERS.get(mark) instanceof Pattern form
@@ -53,13 +56,14 @@ final class SpreadsheetCells {
     /**
      * Normalizes a cell to the format that {@link CsvValues} reads.
      *
-     * @param tableMark supplies the decimal separator that the table's other numbers use, if known
+     * @param tableMark supplies the decimal separator that the file's other numbers use, if known
      */
     static String normalize(String cell, Supplier<Optional<Character>> tableMark) {
         List<Character> marks = decimalMarks(cell);
         if (marks.isEmpty()) {
             return BOOLEANS.getOrDefault(cell, cell);
         }
+        // A number such as 1,234 is ambiguous, so the file's other numbers decide.
         char mark = marks.size() == 1 || !(cell.contains(".") || cell.contains(","))
                 ? marks.getFirst()
                 : tableMark
@@ -68,6 +72,7 @@ final class SpreadsheetCells {
                                 () -> new IllegalArgumentException(
                                         cell
                                                 + " may have a decimal mark or one between thousands; add a 0 to its decimals, or remove the mark"));
+        // Remove the thousands separators, and use an ASCII minus and a decimal point.
         return cell.replace('−', '-').replaceAll("[^-+0-9eE" + mark + "]", "").replace(mark, '.');
     }
 
@@ -81,6 +86,7 @@ final class SpreadsheetCells {
         int[] parts = IntStream.rangeClosed(1, 6)
                 .map(i -> time.group(i) == null ? 0 : Integer.parseInt(time.group(i)))
                 .toArray();
+        // Pad the fraction to nine digits.
         int nanos = time.group(7) == null ? 0 : Integer.parseInt((time.group(7) + "00000000").substring(0, 9));
         try {
             ZoneId cellZone = time.group(8) == null

@@ -49,6 +49,7 @@ final class TextLines implements AutoCloseable {
             int begin = position;
             while (!ended && position < limit) {
                 char next = buffer[position++];
+                // A line ends with LF, CRLF or a lone CR.
                 ended = next == '\n' || (next == '\r' && position < limit && buffer[position] != '\n');
             }
             line.append(buffer, begin, position - begin);
@@ -68,6 +69,7 @@ final class TextLines implements AutoCloseable {
 
     private boolean fill() throws IOException {
         limit = reader.read(buffer);
+        // Skip a byte order mark at the start of the file.
         position = charsRead == 0 && buffer[0] == '\uFEFF' ? 1 : 0;
         charsRead += Math.max(0, limit);
         return limit > 0;
