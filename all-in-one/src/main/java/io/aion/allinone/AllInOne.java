@@ -28,7 +28,7 @@ public class AllInOne {
                 .run(args);
     }
 
-    /** The board, the replicator and the data-sweeper share one consumer of the log. */
+    /** The live status (board), kanban-replicator and data-sweeper share one consumer of the kanban log. */
     @Bean(initMethod = "start")
     @Primary
     SharedLog sharedLog(BrokerAddress address, Clock clock) {

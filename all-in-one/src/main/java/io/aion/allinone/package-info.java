@@ -1,4 +1,4 @@
-/** Every service in one process. */
+/** Runs all of AION's services in one process. */
 @NullMarked
 package io.aion.allinone;
 
