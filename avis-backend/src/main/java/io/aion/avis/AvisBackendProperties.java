@@ -58,6 +58,7 @@ public record AvisBackendProperties(
         }
 
         PickLimits limits() {
+            // The argument false keeps the built-in detection on, in addition to the user's rules.
             return new PickLimits(maxGroups, learn.toMillis(), false);
         }
     }

@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A reverse proxy that forwards each API request to the responsible service, and streams the response back. One routing
- * table and one copy loop do not justify Spring Cloud Gateway.
+ * A reverse proxy that forwards each API request to the responsible service, and streams the response back. It needs
+ * only a routing table and a copy loop, so it does not use Spring Cloud Gateway.
  */
 @RestController
 public final class GatewayController {
@@ -33,7 +33,10 @@ public final class GatewayController {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayController.class);
     private static final int BUFFER_BYTES = 16 << 10;
 
-    /** The request headers to forward. Host and Origin were already checked here, and do not apply to the target. */
+    /**
+     * The request headers to forward. Host and Origin are omitted: avis-backend has already checked them, and they do
+     * not apply to the target service.
+     */
     private static final List<String> REQUEST_HEADERS = List.of(
             "Accept",
             "Authorization",

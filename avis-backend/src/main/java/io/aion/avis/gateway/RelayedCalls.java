@@ -4,7 +4,7 @@ import io.aion.spring.ProblemException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Tracks and limits the requests that the gateway is forwarding. Each runs on its own virtual thread. */
+/** Tracks and limits the requests that the gateway is forwarding. Each request runs on its own virtual thread. */
 final class RelayedCalls {
 
     private final int limit;

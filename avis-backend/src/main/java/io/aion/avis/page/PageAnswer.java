@@ -47,6 +47,7 @@ record PageAnswer(PageFile file) implements HttpRequestHandler {
         }
     }
 
+    /** Returns whether the header lists gzip without refusing it with {@code q=0}. */
     private static boolean acceptsGzip(@Nullable String accepted) {
         return accepted != null
                 && Stream.of(accepted.toLowerCase(Locale.ROOT).split(","))

@@ -17,12 +17,12 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the web page's files from the jar. Each is read and compressed on its first request, so an unused page costs
- * nothing.
+ * Loads the web page's files from the jar. Each file is read and compressed on its first request, so an unused page
+ * costs nothing.
  */
 public final class PageFiles {
 
-    /** The files' class path folder. It holds nothing else, because the build replaces it completely. */
+    /** The class path folder of the files. It contains nothing else, because the build replaces it completely. */
     public static final String FOLDER = "/io/aion/avis/web/";
 
     private static final String INDEX = "index.html";

@@ -13,6 +13,7 @@ import org.springframework.web.servlet.handler.AbstractHandlerMapping;
 /** Maps requests to the web page's files. The API and Actuator take precedence, and unknown paths are not handled. */
 public final class PageMapping extends AbstractHandlerMapping {
 
+    /** The page to serve if this build does not include the web page. */
     private static final String FALLBACK = "/io/aion/avis/without-page.html";
 
     private final PageFiles files;
@@ -36,6 +37,7 @@ public final class PageMapping extends AbstractHandlerMapping {
 
     private static PageFile fallbackPage() {
         try (InputStream in = Objects.requireNonNull(PageMapping.class.getResourceAsStream(FALLBACK), FALLBACK)) {
+            // No gzipped version, and not cacheable.
             return new PageFile("text/html;charset=UTF-8", in.readAllBytes(), new byte[0], false);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -19,22 +19,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
-/** Reads stored log lines for the classes that select picks (important log lines). */
+/**
+ * Reads stored log lines for the classes that select picks (important log lines). Lines are stored in blocks, each with
+ * consecutive lines of one service.
+ */
 final class LineHistory {
 
     private static final Logger LOG = LoggerFactory.getLogger(LineHistory.class);
 
     private static final long MAX_AGE_MILLIS = Duration.ofDays(30).toMillis();
-    /**
-     * The number of lines to read before an instance's exit. It covers the longest stack trace that counts as one
-     * entry.
-     */
+    /** Covers the longest stack trace that is treated as a single log entry. */
     private static final int EXIT_LINES = 2_000;
 
     private static final int MAX_BLOCKS = 4;
 
     private static final long SECOND = 1_000;
-    /** How many milliseconds after an instance's exit its last lines may be timestamped. */
+    /** An instance's last lines may have timestamps this much later than its exit. */
     private static final long EXIT_SLACK = 500;
 
     private static final long FLUSH_SECONDS = 5;
@@ -66,7 +66,7 @@ final class LineHistory {
         return !writer.problem().isEmpty();
     }
 
-    /** Returns the newest matching blocks, oldest first, until they hold more than the given number of lines. */
+    /** Selects the newest matching blocks until they hold more than {@code lines} lines. Returns them oldest first. */
     List<Block> newest(Predicate<Block> filter, int lines) {
         Deque<Block> blocks = new ArrayDeque<>();
         int sum = 0;

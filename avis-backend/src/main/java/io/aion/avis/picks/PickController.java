@@ -39,7 +39,6 @@ import org.springframework.web.bind.annotation.RestController;
 public final class PickController {
 
     private static final Duration DAY = Duration.ofDays(1);
-    /** The maximum number of groups in one merge request. */
     private static final int MAX_MERGED = 100;
 
     /** The event has no content. The page reacts by fetching the list. */
@@ -49,7 +48,7 @@ public final class PickController {
     private final Clock clock;
     private final Watchers watchers;
 
-    /** Creates the controller. Its event streams end when the context {@code service} closes. */
+    /** Creates the controller. Its event streams end when the application context closes. */
     public PickController(Picker picker, Clock clock, ConfigurableApplicationContext service) {
         this.picker = picker;
         this.clock = clock;
@@ -120,9 +119,11 @@ public final class PickController {
     @DeleteMapping("/{id}/mute")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void unmute(@PathVariable String id) {
+        // A mute that ends at time 0 has already expired.
         change(id, changes -> changes.mute(id, 0));
     }
 
+    /** Changes a pick, and returns whether the pick exists. */
     private interface Change {
         boolean apply(PickChanges changes);
     }

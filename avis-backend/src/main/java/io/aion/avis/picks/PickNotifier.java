@@ -39,9 +39,8 @@ public final class PickNotifier implements AutoCloseable {
     /**
      * The retry policy.
      *
-     * @param within the timeout of one attempt
      * @param pauses the delay after each attempt; the last value repeats
-     * @param longest the time after which the notification is abandoned
+     * @param longest the time from the first attempt until the notification is abandoned
      */
     public record NotificationRetries(Duration within, List<Duration> pauses, Duration longest) {
         /** Retries quickly to cover a server's restart, and then for a day to cover the repair of a network link. */
@@ -62,8 +61,9 @@ public final class PickNotifier implements AutoCloseable {
         private final Pick.@Nullable Line line;
 
         private final long firstTry = System.nanoTime();
+        /** Whether the webhook needs no further attempt. */
         private boolean webhookDone;
-        /** Whether the notification of the microservice needs no further attempt. */
+        /** Whether the microservice needs no further attempt. */
         private boolean service;
 
         private int tries;
@@ -73,7 +73,7 @@ public final class PickNotifier implements AutoCloseable {
             line = due.line();
         }
 
-        /** Returns whether this attempt is for the same occurrence of the pick, rather than an earlier one. */
+        /** Returns whether this state is for the same occurrence of the pick, rather than an earlier one. */
         private boolean isFor(PendingNotification due) {
             return Objects.equals(line, due.line());
         }
@@ -90,7 +90,10 @@ public final class PickNotifier implements AutoCloseable {
     private final JsonMapper json;
     private final Clock clock;
     private final NotificationRetries tries;
-    /** The running notifications, by pick id and rule name. Guarded by this object's lock, like {@link #failed}. */
+    /**
+     * The threads of the notifications that are being sent, by pick id and rule name. Guarded by this object's lock,
+     * like {@link #failed}.
+     */
     private final Map<String, Thread> running = new HashMap<>();
 
     private final Map<String, Attempt> failed = new HashMap<>();
@@ -164,6 +167,7 @@ public final class PickNotifier implements AutoCloseable {
         return secrets.fill(text, new ArrayList<>());
     }
 
+    /** Sends one request, and returns the HTTP status. */
     private interface Sender {
         int send() throws IOException, InterruptedException;
     }
@@ -221,7 +225,8 @@ public final class PickNotifier implements AutoCloseable {
     }
 
     /**
-     * Makes one attempt. Returns true if no retry is needed: it succeeded, was rejected permanently, or has expired.
+     * Makes one attempt. Returns true if no retry is needed: the notification was delivered, was rejected permanently,
+     * or has expired.
      */
     private boolean trySend(Attempt attempt, String rule, String target, Sender sender) throws InterruptedException {
         String problem;

@@ -86,7 +86,7 @@ public final class PickRules {
     /**
      * The result of replacing the rules file.
      *
-     * @param replaced false if the new content has an error, in which case the old file stays
+     * @param replaced false if the new content has an error, in which case the old file stays in effect
      */
     record Answer(boolean replaced, Content content) {}
 

@@ -14,7 +14,7 @@ public final class PickScheduler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PickScheduler.class);
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    /** The number of rounds between polls for health alerts, and for crashes while no lines arrive. */
+    /** Health alerts are polled at this slower rate. So are crashes, while the microservices print no lines. */
     private static final int SLOW_POLL_ROUNDS = 15;
 
     private static final int RELOAD_ROUNDS = 3;
@@ -26,7 +26,7 @@ public final class PickScheduler implements AutoCloseable {
     private final PickNotifier notifier;
     private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
 
-    /** Accessed by one thread only. */
+    /** Only the polling thread uses this field and the next. -1 makes the first round see a change. */
     private long lastLineCount = -1;
 
     private long lastVersion = -1;
@@ -42,7 +42,7 @@ public final class PickScheduler implements AutoCloseable {
     /** Loads the rules, and starts the picker and the polling thread. */
     public void start() {
         rules.reload();
-        // Start only now, because saved rule counters are restored only for rules that are already loaded.
+        // Start the picker after loading the rules, because it restores saved counters only for loaded rules.
         picker.start();
         thread.start();
     }
@@ -64,8 +64,8 @@ public final class PickScheduler implements AutoCloseable {
             if (round % RELOAD_ROUNDS == 0) {
                 rules.reload();
             }
-            // Poll whenever microservices have printed new lines, because the service broker reports only an instance's
-            // most recent exit.
+            // Poll whenever microservices have printed new lines, as a crashing instance usually does. The service
+            // broker reports only an instance's most recent exit, so slow polling would miss crashes.
             long lines = picker.microserviceLines();
             if (lines != lastLineCount || round % SLOW_POLL_ROUNDS == 0) {
                 exits.poll();

@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores picks (important log lines) in the MongoDB collection {@code picks}. Each service has one document, so its
- * state is consistent after a crash. The content is gzipped JSON, which is a tenth of the size and avoids nested
- * arrays, which FerretDB rejects.
+ * state is consistent after a crash. The content is gzipped JSON. That takes a tenth of the space, and avoids nested
+ * arrays, which the MongoDB-compatible FerretDB rejects.
  */
 final class PickStore {
 

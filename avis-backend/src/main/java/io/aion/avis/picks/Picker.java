@@ -26,8 +26,8 @@ import org.springframework.dao.DataAccessException;
  * Reads all log lines on one thread, and maintains the picks (important lines). New lines come from the
  * {@link LineFeed}. After a restart, or if the feed has dropped lines, the picker catches up from the log store.
  *
- * <p>The saved state covers only stored lines and records the last one, so each line is counted once even after a
- * crash.
+ * <p>The picker saves its state only after the lines that it covers are stored. The state records the last of these
+ * lines, so each line is counted once even after a crash.
  *
  * <p>{@link Picks} decides what is important, partly by the user's rules. A periodic <em>tick</em> lets it detect
  * silence and bursts of lines, and complete multi-line entries such as stack traces.
@@ -40,11 +40,14 @@ public final class Picker implements AutoCloseable {
     private static final int MAX_BACKLOG = 200_000;
 
     private static final long TICK_MILLIS = 1_000;
-    /** The tick interval while no lines arrive and no entry is incomplete. */
+    /** The tick interval while no lines arrive. */
     private static final long SLOW_TICK_MILLIS = 5_000;
-    /** How long to keep the fast tick after the last line. An incomplete stack trace is held for 10 s. */
+    /**
+     * The time after the last line at which ticks slow down. It exceeds the 10 s for which an incomplete stack trace is
+     * held.
+     */
     private static final long AWAKE_MILLIS = 15_000;
-    /** The interval between saves. It is long to limit flash wear. State lost in a crash is rebuilt from the logs. */
+    /** A long interval limits flash wear. State lost in a crash is rebuilt from the logs. */
     private static final long SAVE_MILLIS = 60_000;
 
     private static final int SAVE_LINES = 100_000;
@@ -104,7 +107,7 @@ public final class Picker implements AutoCloseable {
         return microserviceLines;
     }
 
-    /** Returns the wall-clock time and the monotonic ({@code steady}) time, both in milliseconds. */
+    /** Returns the wall-clock time and the monotonic time, both in milliseconds. */
     private PickTime now() {
         return new PickTime(clock.millis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
@@ -245,7 +248,6 @@ public final class Picker implements AutoCloseable {
         return query.apply(picks);
     }
 
-    /** A modification of the picks. */
     interface Change<T, E extends Exception> {
         T apply(Picks picks) throws E;
     }
@@ -284,8 +286,8 @@ public final class Picker implements AutoCloseable {
 
     /** Records that an instance crashed at {@code date}, in epoch milliseconds. Ignores a repeated report. */
     void recordCrash(String service, int number, int copy, int code, long date) throws InterruptedException {
-        // An instance may run as several concurrent copies. Give each copy its own key. The first copy's key is the
-        // instance number.
+        // An instance may run as several concurrent copies, and each copy needs its own key. The low 16 bits hold the
+        // instance number, and the high bits the copy's index. The first copy's key is thus the instance number.
         int instance = (copy - 1) << 16 | number;
         if (loaded && !query(state -> state.isKnownCrash(service, instance, date, now())) && history.awaitStored()) {
             List<StoredLine> last = history.beforeExit(service, number, date);

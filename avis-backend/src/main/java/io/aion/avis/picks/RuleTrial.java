@@ -34,7 +34,7 @@ import org.springframework.dao.DataAccessException;
 public final class RuleTrial {
 
     private static final long DAY = Duration.ofDays(1).toMillis();
-    /** Only this many of the newest lines are used, which takes about 3 s. */
+    /** Only this many of the newest lines are used, and replaying them takes about 3 s. */
     private static final int MAX_LINES = 300_000;
     /** The time limit, because a user is waiting for the result. */
     private static final long TIME_LIMIT_NANOS = Duration.ofSeconds(5).toNanos();
@@ -57,7 +57,7 @@ public final class RuleTrial {
         this.clock = clock;
     }
 
-    /** Tests the rules in a file. Synchronized to limit CPU use. */
+    /** Tests the rules in the given file content. Runs one test at a time, to limit CPU use. */
     synchronized Answer run(byte[] content) throws InterruptedException {
         PickRulesFile.Parsed parsed = PickRulesFile.parse(content);
         List<PickRules.Line> faults = new ArrayList<>(PickRules.Line.of(parsed.faults()));
@@ -103,8 +103,10 @@ public final class RuleTrial {
                 }
                 lines += feed(block, since, trial);
             }
-            // Advance the monotonic time by 10 s, after which even an incomplete stack trace is evaluated.
+            // Advance the monotonic time by 10 s, after which even an incomplete stack trace is evaluated. The other
+            // arguments say that no service is stopped or blocked.
             trial.tick(new PickTime(now, now + 10_000), name -> false, false);
+            // The argument true includes muted picks.
             picks.addAll(
                     trial.page(new PickView.Period(since, now + 1, now), true).picks());
         }

@@ -11,11 +11,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Adds each health alert (trouble) of this device once to the list of important log lines (picks). */
+/**
+ * Polls the health alerts (troubles) of this device, and adds each one once to the list of important log lines (picks).
+ */
 final class TroublePicks {
 
     /**
-     * Alerts that are already debounced. The others must appear in two polls, so that a normal startup creates no pick.
+     * The alerts that AION raises only after their condition has lasted a while. Any other alert must appear in two
+     * consecutive polls, so that a normal startup creates no pick.
      */
     private static final Set<String> DEBOUNCED = Set.of("stuck", "outage", "cant-judge", "cycle", "rollout");
 
@@ -41,7 +44,7 @@ final class TroublePicks {
             String key = trouble.identity() + trouble.since();
             int times = timesSeen.getOrDefault(key, 0) + 1;
             seen.put(key, times);
-            // A restart must not repeat the pick for a stopped roll-out, which may have been acknowledged.
+            // Skip a roll-out that stopped before this process started, because a user may have acknowledged its pick.
             boolean old = trouble.kind() == PipelineTrouble.ROLLOUT
                     && Instant.parse(trouble.since()).isBefore(started);
             // The count matches in only one poll, so each alert is added once. Alerts about workers are skipped.

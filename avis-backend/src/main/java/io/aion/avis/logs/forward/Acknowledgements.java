@@ -11,7 +11,10 @@ import org.msgpack.core.MessagePack;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Acknowledges each chunk to its sender once it is stored. Uses its own thread, so that reading can continue. */
+/**
+ * Acknowledges each chunk of log lines to its sender once the lines are stored, as Fluentd's forward protocol
+ * specifies. Uses its own thread, so that reading can continue.
+ */
 final class Acknowledgements implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Acknowledgements.class);

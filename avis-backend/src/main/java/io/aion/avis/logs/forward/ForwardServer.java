@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens for log senders that use Fluentd's forward protocol. If the port is in use, it keeps retrying, and the rest
- * of the service runs normally.
+ * Listens for log senders that use Fluentd's forward protocol. If the port is in use, the server keeps retrying, and
+ * the rest of the service runs normally.
  */
 public final class ForwardServer implements AutoCloseable {
 
@@ -27,6 +27,7 @@ public final class ForwardServer implements AutoCloseable {
     private final LogWriter writer;
     private final Clock clock;
     private final Set<Socket> senders = ConcurrentHashMap.newKeySet();
+    /** The argument {@code true} makes the runner log a warning when listening fails. */
     private final LogSourceRunner runner = new LogSourceRunner(
             "no logs of other senders are taken", true, Thread.ofVirtual().name("forward"), this::listen);
     private volatile @Nullable ServerSocket server;

@@ -29,9 +29,12 @@ final class ForwardSession {
 
     /** The approximate size in bytes at which a batch of lines is passed to the writer. */
     private static final int BATCH_BYTES = 256 << 10;
-    /** The handshake timeout. A real sender responds immediately. */
+    /** A short timeout is enough, because a real sender responds immediately. */
     private static final int HANDSHAKE_MILLIS = 10_000;
-    /** TCP keepalive: four probes after an idle minute. A sender that loses power never closes its connection. */
+    /**
+     * Sends four probes, 15 s apart, after an idle minute. They detect a sender that has lost power, and so never
+     * closes its connection.
+     */
     private static final Map<SocketOption<Integer>, Integer> KEEPALIVE = Map.of(
             ExtendedSocketOptions.TCP_KEEPIDLE, 60,
             ExtendedSocketOptions.TCP_KEEPINTERVAL, 15,

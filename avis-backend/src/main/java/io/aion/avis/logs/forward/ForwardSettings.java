@@ -11,7 +11,7 @@ import javax.net.ServerSocketFactory;
  * @param port the port, or 0 for any free port
  * @param maxConnections the maximum number of concurrent senders
  * @param sharedKey the key that senders must know, or empty to disable authentication
- * @param users the passwords by user name; if there are any, a login is required too
+ * @param users the permitted users; if there are any, a sender must log in as well as know the shared key
  * @param tls the factory for TLS sockets, or empty for plain text
  */
 public record ForwardSettings(

@@ -13,7 +13,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A log record in JSON. It is converted to MessagePack, so that {@link RecordReader} interprets both formats alike. */
+/**
+ * A log record in JSON. The record is converted to MessagePack, so that {@link RecordReader} interprets both formats
+ * alike.
+ */
 public final class JsonRecord {
 
     private static final List<String> TIME_FIELDS = List.of("time", "@timestamp", "timestamp");
@@ -35,8 +38,8 @@ public final class JsonRecord {
     /**
      * Interprets the record's fields.
      *
-     * @param service the default service name
-     * @param at the default timestamp, in epoch milliseconds
+     * @param service the service name to use if the record has none
+     * @param at the timestamp to use if the record has none, in epoch milliseconds
      */
     public SentRecord read(String service, long at) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();

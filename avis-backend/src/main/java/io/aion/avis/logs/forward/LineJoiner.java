@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 public final class LineJoiner {
 
     /**
-     * The maximum number of incomplete lines; each container has two streams. Beyond it, the oldest is emitted as it
-     * is.
+     * Each container can have two incomplete lines: one on stdout and one on stderr. Beyond this limit, the oldest
+     * incomplete line is emitted as it is.
      */
     private static final int MAX_LINES = 8;
     /** Limits a line to 1 MiB of pieces, because a progress bar may never end its line. */
@@ -40,6 +40,7 @@ public final class LineJoiner {
             int kept = Math.min(piece.length, MAX_BYTES - bytes.size());
             bytes.write(piece, 0, kept);
             for (int i = kept; i < piece.length; i++) {
+                // UTF-8 continuation bytes have the form 10xxxxxx, and do not count as characters.
                 boolean continuesCharacter = (piece[i] & 0xC0) == 0x80;
                 droppedCharacters += continuesCharacter ? 0 : 1;
             }
@@ -71,7 +72,6 @@ public final class LineJoiner {
         }
     }
 
-    /** Returns whether any line is incomplete. */
     public boolean isWaiting() {
         return !unfinished.isEmpty();
     }

@@ -112,7 +112,8 @@ final class MessageReader {
     }
 
     /**
-     * Reads the concatenated and possibly compressed entries of PackedForward mode. An error affects only this payload.
+     * Reads the entries of PackedForward mode, which are concatenated into one payload and may be compressed. After an
+     * error, the rest of the payload is skipped, and later messages can still be read.
      */
     private void readPacked(String tag, int length) throws IOException {
         PayloadStream payload = new PayloadStream(in, length);
@@ -129,8 +130,8 @@ final class MessageReader {
     }
 
     /**
-     * Decompresses if necessary. The compression option comes after the payload, so the magic number decides; no plain
-     * entry starts with one.
+     * Decompresses the payload if it starts with the magic number of gzip or zstd. An uncompressed entry never starts
+     * that way. The message's compression option can't be used, because it comes after the payload.
      */
     private static InputStream decompress(PayloadStream payload) throws IOException {
         BufferedInputStream in = new BufferedInputStream(payload);

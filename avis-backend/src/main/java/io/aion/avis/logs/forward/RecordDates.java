@@ -11,7 +11,7 @@ final class RecordDates {
 
     /**
      * Matches ISO 8601 and common {@code strftime} variants: a space for the T, a decimal comma, an offset without a
-     * colon.
+     * colon. Groups 1 to 3 are the date, 4 is the time, and 5 and 6 are the offset's hours and minutes.
      */
     private static final Pattern TEXT = Pattern.compile(
             "(\\d{4})[-/](\\d\\d)[-/](\\d\\d)[T ](\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?) ?(?:Z|UTC|GMT|([+-]\\d\\d):?(\\d\\d)?(?: [A-Z]+)?)",
@@ -19,16 +19,16 @@ final class RecordDates {
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,19}(\\.\\d{1,20})?([eE]\\+?\\d{1,2})?");
 
-    /** September 2001, in epoch seconds. A smaller number is more likely a duration. */
+    /** September 2001. A smaller number is more likely a duration. */
     private static final double EARLIEST = 1e9;
-    /** The year 2286, in seconds. */
+    /** The year 2286. */
     private static final double LATEST = 1e10;
 
     private RecordDates() {}
 
     /**
-     * Returns epoch milliseconds. Returns empty for an invalid value, and for one without a zone, because a container's
-     * zone often differs from the device's.
+     * Parses a timestamp into epoch milliseconds. Returns empty for an invalid value. Also returns empty for a time
+     * without a zone, because a container's zone often differs from the device's.
      */
     static OptionalLong millis(String value) {
         Matcher text = TEXT.matcher(value);

@@ -22,8 +22,9 @@ final class RecordReader {
 
     private static final byte[] NO_MESSAGE = {};
     /**
-     * The {@link #partialId} for Kubernetes' CRI log format. Container engines split long lines into pieces, and CRI
-     * gives the pieces no id. They are consecutive, so their stream identifies the line.
+     * Stands in for the {@link #partialId} in Kubernetes' CRI log format. Container engines split long lines into
+     * pieces, and CRI gives these pieces no id. The pieces are consecutive, so their container and stream identify the
+     * line.
      */
     private static final String CRI = "cri";
 

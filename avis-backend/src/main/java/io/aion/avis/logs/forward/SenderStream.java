@@ -6,12 +6,12 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 
 /**
- * The input stream of a log sender. Pauses briefly between messages, so that the thread does not wake up for every
- * line.
+ * The input stream of a log sender. Pauses briefly between messages, so that the thread reads several lines at once
+ * instead of waking up for every line.
  */
 final class SenderStream extends FilterInputStream {
 
-    /** Too short to notice. At 100 lines per second, five lines are read at once. */
+    /** Users do not notice this delay. At 100 lines per second, five lines are read at once. */
     private static final long PAUSE_MILLIS = 50;
 
     private final LineFlusher flusher;
@@ -38,7 +38,6 @@ final class SenderStream extends FilterInputStream {
         this.flusher = flusher;
     }
 
-    /** Signals the end of a message. */
     void messageEnded() {
         betweenMessages = true;
     }

@@ -43,6 +43,7 @@ public record SentRecord(
         if (!others.isEmpty()) {
             text = (text.isEmpty() ? "" : text + " ") + "{" + others + "}";
         }
+        // The instance number is 0, because only AION's own microservices have one.
         return new LogLine(
                 service, 0, output, level == Level.NONE ? Levels.of(text) : level, at, LogLine.truncate(text, dropped));
     }

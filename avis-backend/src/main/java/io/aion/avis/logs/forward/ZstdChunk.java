@@ -8,7 +8,10 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.Semaphore;
 import java.util.zip.ZipException;
 
-/** Decompresses a stream of zstd frames. It must be closed, because the number of concurrent decoders is limited. */
+/**
+ * Decompresses a stream of zstd frames. The caller must close this stream, because the number of concurrent decoders is
+ * limited.
+ */
 final class ZstdChunk extends FilterInputStream {
 
     /** Each decoder needs up to 8 MiB, and the heap has only 96 MiB. */
@@ -18,7 +21,7 @@ final class ZstdChunk extends FilterInputStream {
         super(new ZstdInputStream(new ZstdFrames(compressed)));
     }
 
-    /** Waits until a decoder is free. */
+    /** Opens a stream, and blocks until a decoder is free. */
     static ZstdChunk open(InputStream compressed) throws InterruptedIOException {
         try {
             DECODERS.acquire();

@@ -59,7 +59,7 @@ final class ZstdFrames extends InputStream {
         return read;
     }
 
-    /** Returns false at the end of the last frame. */
+    /** Reads and validates the next frame or block header. Returns false at the end of the last frame. */
     private boolean nextHeader() throws IOException {
         if (!inFrame && in.available() == 0) {
             return false;
@@ -87,6 +87,7 @@ final class ZstdFrames extends InputStream {
             throw new ZipException("its zstd needs a dictionary; compress without one");
         }
         int sizeFlag = descriptor >> 6;
+        // The flags 1 to 3 mean 2, 4 or 8 bytes. Flag 0 means one byte in a single segment, and otherwise none.
         long contentSize = readNumber(sizeFlag > 0 ? 1 << sizeFlag : singleSegment ? 1 : 0);
         // The window descriptor has a 5-bit exponent, counted from 1 KiB, and a 3-bit mantissa in eighths.
         long base = 1L << 10 + (windowDescriptor >> 3);
@@ -106,10 +107,11 @@ final class ZstdFrames extends InputStream {
             throw new ZipException("a block of its zstd is too large");
         }
         inFrame = (bits & 1) == 0;
+        // The frame's checksum follows its last block, and is passed through as content.
         contentLeft = ((bits >> 1 & 0x3) == RLE_BLOCK ? 1 : bits >> 3) + (!inFrame && hasChecksum ? CHECKSUM_BYTES : 0);
     }
 
-    /** Reads a little-endian number of the header. */
+    /** Reads a number, and appends its bytes to {@link #header}. */
     private long readNumber(int bytes) throws IOException {
         long number = 0;
         for (int i = 0; i < bytes; i++) {

@@ -45,7 +45,10 @@ public final class Journal implements AutoCloseable {
     private final LogWriter writer;
     private final BlockIndex index;
     private final Clock clock;
-    /** Uses a platform thread, because reading a process's output would block a virtual thread's carrier. */
+    /**
+     * Uses a platform thread, because reading a process's output would block a virtual thread's carrier. The argument
+     * {@code true} makes the runner log a warning on failure.
+     */
     private final LogSourceRunner runner = new LogSourceRunner(
             "the journal of the machine can't be read",
             true,
@@ -83,7 +86,7 @@ public final class Journal implements AutoCloseable {
         return command;
     }
 
-    /** Reads until journalctl exits, and then throws an {@link IOException} with its last message. */
+    /** Reads until journalctl exits, and then throws an {@link IOException} with journalctl's last message. */
     private void read() throws IOException, InterruptedException, ExecutionException {
         writer.loaded().get();
         if (cursor.isEmpty()) {

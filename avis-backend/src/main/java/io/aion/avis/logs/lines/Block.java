@@ -3,14 +3,14 @@ package io.aion.avis.logs.lines;
 import java.util.Map;
 
 /**
- * The metadata of a block: consecutive lines of one service that are stored as one document. The sequence numbers of
- * blocks overlap only between different services.
+ * The metadata of a block: consecutive log lines of one service that are stored as one document. Each line has a
+ * sequence number, which counts across all services. The ranges of two blocks can therefore overlap, but only if the
+ * blocks belong to different services. Times are in epoch milliseconds.
  *
  * @param id the sequence number of the first line
  * @param last the sequence number of the last line
- * @param lines the number of lines, or 0 if the block remains only to preserve {@code reached}
- * @param bytes the size in the store
- * @param arrived the arrival time of the last line, in epoch milliseconds
+ * @param lines the number of lines, or 0 if the block remains only to preserve its read positions
+ * @param arrived the arrival time of the last line
  * @param from the earliest timestamp of a line
  * @param to the latest timestamp of a line
  * @param worst the most severe level of a line

@@ -8,7 +8,7 @@ import java.util.zip.Deflater;
 
 /**
  * Builds a {@link Block} from the lines of one service, with delta-encoded sequence numbers and timestamps. Each write
- * compresses the whole block again, which needs far less space than storing single lines.
+ * compresses the whole block again, because lines that are compressed together need far less space.
  */
 public final class BlockBuilder {
 
@@ -50,6 +50,7 @@ public final class BlockBuilder {
         writeVarint(sequence - last);
         writeVarint(zigzag(line.at() - lastTime));
         writeVarint(line.number());
+        // One byte holds the level in its low bits, and the stream above them.
         bytes.write(line.level().ordinal() | line.output().ordinal() << LineReader.LEVEL_BITS);
         writeVarint(text.length);
         bytes.write(text, 0, text.length);
@@ -62,7 +63,7 @@ public final class BlockBuilder {
         return new StoredLine(sequence, id, line);
     }
 
-    /** Records the position up to which this block covers an instance's output. */
+    /** Sets the position up to which this block covers an instance's output. */
     public void reached(String instance, String position) {
         positions.put(instance, position);
     }
@@ -94,6 +95,7 @@ public final class BlockBuilder {
 
     /** Returns the compressed lines. */
     public byte[] compress() {
+        // The argument true omits the zlib header and checksum.
         Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
         try {
             deflater.setInput(bytes.toByteArray());
@@ -119,6 +121,7 @@ public final class BlockBuilder {
         return value << 1 ^ value >> 63;
     }
 
+    /** Writes seven bits per byte, lowest first. A byte's top bit says that another byte follows. */
     private void writeVarint(long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {

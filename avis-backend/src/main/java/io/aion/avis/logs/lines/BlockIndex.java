@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /**
  * An in-memory index of all stored log blocks, by service. A block is a compressed run of one service's lines, and its
  * id is the sequence number of its first line. The index lets queries skip blocks that can't match. A block takes about
- * 100 bytes here, compared with 10 to 20 KiB in the store.
+ * 100 bytes in this index, compared with 10 to 20 KiB in the store.
  *
  * <p>A block without lines is kept only for its {@link #readPositions() read positions}.
  */
@@ -29,6 +29,7 @@ public final class BlockIndex {
         private long bytes;
         private long lines;
 
+        /** Adds a block to the totals if {@code sign} is 1, or subtracts it if {@code sign} is -1. */
         private void count(Block block, int sign) {
             bytes += sign * block.bytes();
             lines += (long) sign * block.lines();
@@ -36,7 +37,7 @@ public final class BlockIndex {
     }
 
     /**
-     * The storage statistics of one service.
+     * The storage statistics of one service. Times are in epoch milliseconds.
      *
      * @param oldest the earliest timestamp in its oldest block
      * @param newest the arrival time of its newest line
@@ -134,7 +135,11 @@ public final class BlockIndex {
         return found;
     }
 
-    /** Returns a service's non-empty blocks after or before the given id, nearest first. */
+    /**
+     * Returns a service's non-empty blocks on one side of the given id, nearest first.
+     *
+     * @param newer true for the blocks after the id, and false for those before it
+     */
     public synchronized List<Block> neighbours(String service, long id, boolean newer) {
         Blocks entry = services.get(service);
         if (entry == null) {

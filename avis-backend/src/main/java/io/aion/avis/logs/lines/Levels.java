@@ -60,6 +60,7 @@ public final class Levels {
         String text = VisibleText.withoutColours(raw);
         String head = text.length() > HEAD_CHARS ? text.substring(0, HEAD_CHARS) : text;
         if (head.indexOf('=') >= 0 || head.startsWith("{")) {
+            // A structured line may have its level after several other fields, so search further.
             String fields = text.length() > 4 * HEAD_CHARS ? text.substring(0, 4 * HEAD_CHARS) : text;
             if (mayHaveField(fields)) {
                 Matcher field = FIELD.matcher(fields);
@@ -121,8 +122,8 @@ public final class Levels {
     }
 
     /**
-     * Returns the first level that one of the leading words names. Words that do not start with a letter count as part
-     * of a date.
+     * Returns the first level that one of the leading words names. A word that does not start with a letter is assumed
+     * to be part of a date.
      */
     private static Level byWord(String head) {
         boolean onlyDate = true;
@@ -138,8 +139,8 @@ public final class Levels {
                 return level;
             }
             onlyDate &= begin == end || !Character.isLetter(head.charAt(begin));
-            // Spaces that align columns do not count as words. Leading spaces do, because an indented line is probably
-            // source code.
+            // Each extra space yields an empty word. Do not count it if it only aligns columns. Do count it in the
+            // indentation, because a deeply indented line is probably source code.
             words -= begin == end && indented < begin ? 1 : 0;
             begin = end + 1;
         }

@@ -24,11 +24,12 @@ public final class LineReader {
     /**
      * Passes a block's lines to the consumer, oldest first.
      *
-     * @param compressed the compressed lines; any beyond the block's count are ignored, because they were never
-     *     acknowledged
+     * @param compressed the compressed lines. After a crash, they may outnumber the block's line count. The extra lines
+     *     are ignored, because they were never acknowledged to their sender
      * @throws IllegalStateException if the data is corrupt
      */
     public static void read(Block block, byte[] compressed, Consumer<StoredLine> out) {
+        // The argument true selects raw deflate data, without a zlib header.
         try (Inflater inflater = new Inflater(true);
                 InputStream in = new InflaterInputStream(new ByteArrayInputStream(compressed), inflater, 8 << 10)) {
             new LineReader(in.readAllBytes()).lines(block, out);
@@ -61,6 +62,7 @@ public final class LineReader {
         }
     }
 
+    /** Reads seven bits per byte, lowest first. A byte's top bit says that another byte follows. */
     private long readVarint() {
         long value = 0;
         for (int shift = 0; ; shift += 7) {

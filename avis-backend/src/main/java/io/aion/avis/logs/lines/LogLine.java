@@ -12,10 +12,9 @@ public record LogLine(String service, int number, Output output, Level level, lo
     /** The length at which a line is truncated: twice the length at which container engines split lines. */
     public static final int MAX_CHARS = 32_768;
 
-    /** The maximum length of a service name. */
     public static final int MAX_NAME = 200;
 
-    /** The characters reserved for the truncation note. */
+    /** The space reserved for the note "… (N more characters)". */
     private static final int NOTE_CHARS = 40;
 
     /** The approximate bytes that a line needs in addition to its text. */

@@ -10,10 +10,11 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Decides which log blocks to delete. Above the size limit, it repeatedly deletes the oldest block of the largest
- * service. Each service thus gets an equal share, plus any space that others leave unused.
+ * Decides which blocks of log lines to delete. It first deletes the blocks that have expired. Above the size limit, it
+ * then repeatedly deletes the oldest block of the largest service. Each service thus gets an equal share, plus any
+ * space that others leave unused.
  *
- * @param maxAge how long a line is kept after its arrival, in milliseconds
+ * @param maxAge how long a line is kept after its arrival
  * @param maxBytes the maximum stored size of all blocks
  */
 public record Retention(long maxAge, long maxBytes) {
@@ -36,6 +37,7 @@ public record Retention(long maxAge, long maxBytes) {
         }
     }
 
+    /** The remaining blocks of one service, oldest first. */
     private static final class Service {
         private final Deque<Block> blocks;
         private long bytes;
@@ -85,8 +87,8 @@ public record Retention(long maxAge, long maxBytes) {
     }
 
     /**
-     * Plans the removal of the given blocks. If a service's newest block holds read positions ({@code reached}), it is
-     * emptied instead of deleted. The positions tell where to resume reading each instance's output.
+     * Plans the removal of the given blocks. If a service's newest block holds read positions, it is emptied instead of
+     * deleted. The positions tell where to resume reading each instance's output.
      */
     public static Plan planRemoval(List<Block> removed, BlockIndex index) {
         List<Block> gone = new ArrayList<>();

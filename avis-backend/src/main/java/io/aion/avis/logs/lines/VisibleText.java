@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class VisibleText {
 
     private static final char ESCAPE = '\u001B';
-    /** The first combining mark. Text with only lower code points needs no normalization. */
+    /** Text that has only lower code points needs no normalization. */
     private static final char FIRST_MARK = '\u0300';
 
     /**

@@ -31,7 +31,7 @@ public final class OutputFeed implements AutoCloseable {
 
     private static final String PATH = "/api/output/lines";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-    /** The idle timeout. The service broker sends a heartbeat every 10 s. */
+    /** The service broker sends a heartbeat every 10 s. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     private final ServiceLocations services;
@@ -39,16 +39,16 @@ public final class OutputFeed implements AutoCloseable {
     private final BlockIndex index;
     private final JsonMapper json;
     private final Clock clock;
-    /** The position up to which each instance's output has been read. */
+    /** The position up to which each instance's output has been read, by instance name. */
     private final Map<String, String> reached = new HashMap<>();
-    /** Logs no warning on failure, because restarts of the service broker are normal. */
+    /** The argument {@code false} turns off warnings on failure, because restarts of the service broker are normal. */
     private final LogSourceRunner runner = new LogSourceRunner(
             "the service broker does not tell what microservices print",
             false,
             Thread.ofVirtual().name("output-feed"),
             this::read);
 
-    /** The request body: the position at which to resume each instance's output. */
+    /** The request body. Its field "reached" holds the position at which to resume each instance's output. */
     private record ResumeRequest(Map<String, String> reached) {}
 
     public OutputFeed(ServiceLocations services, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
@@ -84,6 +84,7 @@ public final class OutputFeed implements AutoCloseable {
                     new BufferedReader(new InputStreamReader(answer.orThrow().body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null && !runner.isClosed(); line = lines.readLine()) {
                 runner.markHealthy();
+                // An empty line is a heartbeat.
                 if (!line.isEmpty()) {
                     store(json.readValue(line, PrintedOutput.class));
                 }

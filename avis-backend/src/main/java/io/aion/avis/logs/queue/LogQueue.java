@@ -41,17 +41,17 @@ public final class LogQueue implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogQueue.class);
 
-    /**
-     * The prefetch count, and thus the batch size. It allows 1,000 messages per second, and limits memory for large
-     * ones.
-     */
+    /** The maximum batch size. It allows 1,000 messages per second, and limits the memory that large messages take. */
     private static final int PREFETCH = 200;
 
-    /** How long to wait for the next piece of a split line. The pieces are normally published together. */
+    /**
+     * How long to wait for the next piece of a long line that a container engine has split. The pieces are normally
+     * published together.
+     */
     private static final int NEXT_PIECE_MILLIS = 1_000;
 
     private static final int ABORT_MILLIS = 2_000;
-    /** The end of the year 9999, and the latest valid timestamp. */
+    /** The end of the year 9999. */
     private static final long MAX_MILLIS = 253_402_300_799_999L;
     /** Like the microservices' queues, a new log queue rejects messages when it is full. */
     private static final Map<String, Object> QUEUE_ARGUMENTS =
@@ -66,6 +66,7 @@ public final class LogQueue implements AutoCloseable {
         this.settings = settings;
         this.writer = writer;
         this.clock = clock;
+        // The argument true makes the runner log a warning on failure.
         this.runner = new LogSourceRunner(
                 "the queue " + settings.name() + " can't be read",
                 true,
@@ -115,6 +116,7 @@ public final class LogQueue implements AutoCloseable {
         }
         // The failed passive declaration has closed the first channel.
         Channel next = channel(connection);
+        // Durable, not exclusive, not auto-delete.
         next.queueDeclare(settings.name(), true, false, false, QUEUE_ARGUMENTS);
         return next;
     }
@@ -131,6 +133,7 @@ public final class LogQueue implements AutoCloseable {
         BlockingQueue<Optional<Delivery>> deliveries = new LinkedBlockingQueue<>();
         channel.addShutdownListener(cause -> deliveries.add(Optional.empty()));
         channel.basicQos(PREFETCH);
+        // The argument false turns off automatic acknowledgement.
         channel.basicConsume(
                 settings.name(),
                 false,
@@ -155,6 +158,7 @@ public final class LogQueue implements AutoCloseable {
             }
             joiner.flush();
             writer.write(lines).get();
+            // Acknowledge all messages up to this one.
             channel.basicAck(lastTag, true);
         }
     }
@@ -165,10 +169,12 @@ public final class LogQueue implements AutoCloseable {
      */
     private long timestamp(@Nullable Date sent) {
         long at = sent == null ? 0 : sent.getTime();
+        // The client library has multiplied the value by 1,000. Undo that if the sender wrote milliseconds.
         long millis = at > MAX_MILLIS ? at / 1_000 : at;
         return millis > 0 && millis <= MAX_MILLIS ? millis : clock.millis();
     }
 
+    /** Parses a message. A message that is not JSON becomes a warning line that quotes it. */
     private SentRecord record(Delivery message) {
         long at = timestamp(message.getProperties().getTimestamp());
         byte[] body = message.getBody();
@@ -178,6 +184,7 @@ public final class LogQueue implements AutoCloseable {
             String text = new String(body, 0, Math.min(body.length, LogLine.MAX_CHARS), StandardCharsets.UTF_8);
             String note = "A message in this queue has to be JSON, and this one is not (" + JsonErrors.describe(e)
                     + "): " + text;
+            // The last arguments mean: no extra fields, and a whole line rather than a piece.
             return new SentRecord(
                     settings.name(),
                     Output.ANY,

@@ -16,7 +16,7 @@ import org.springframework.dao.DataAccessException;
 /**
  * Finds the lines before and after a log line, from the same service or from all services.
  *
- * <p>Lines are stored in blocks, each a compressed run of one service's lines. The {@code hit} is the line whose
+ * <p>Lines are stored in blocks, each a compressed run of one service's lines. The <em>hit</em> is the line whose
  * context is requested.
  */
 public final class LineContextSearch {
@@ -31,7 +31,7 @@ public final class LineContextSearch {
         this.store = store;
     }
 
-    /** The lines on one side, oldest first. {@code complete} means that there are no more. */
+    /** The lines on one side of the hit, oldest first. {@code complete} means that this side has no further lines. */
     private record Side(List<StoredLine> lines, boolean complete) {}
 
     /**
@@ -47,6 +47,7 @@ public final class LineContextSearch {
                 .filter(one -> one.place() == hit.place())
                 .findFirst();
         return line.map(found -> {
+            // The second argument selects the side: false for older lines, and true for newer lines.
             Side older = readSide(hit, false, limit, all);
             Side newer = readSide(hit, true, limit, all);
             List<StoredLine> lines = new ArrayList<>(older.lines());
@@ -56,21 +57,20 @@ public final class LineContextSearch {
         });
     }
 
-    /** Returns the next page of context in one direction, or empty if the token {@code page} is invalid. */
+    /** Returns the next page of context in one direction, or empty if {@code page} is invalid. */
     Optional<LineView.Around> nextPage(LineId hit, String page, int limit, boolean all) {
         Matcher parts = PAGE_TOKEN.matcher(page);
         return parts.matches()
                 ? LineId.parse(parts.group(2)).map(from -> {
                     boolean newer = parts.group(1).equals("newer");
                     Side side = readSide(from, newer, limit, all);
+                    // A page links only to the next page in its own direction.
                     return view(hit, side.lines(), newer || side.complete(), !newer || side.complete());
                 })
                 : Optional.empty();
     }
 
-    /**
-     * Builds the response. {@code first} omits the token for older lines, and {@code last} the token for newer ones.
-     */
+    /** Builds the response, with the page tokens for older and newer lines unless they are omitted. */
     private static LineView.Around view(LineId hit, List<StoredLine> lines, boolean first, boolean last) {
         List<LineView> views = LineView.of(lines);
         return new LineView.Around(
@@ -87,8 +87,8 @@ public final class LineContextSearch {
     }
 
     /**
-     * Returns up to {@code limit} lines directly before or after a line. A line's {@code place} is its sequence number.
-     * A block's {@code id} and {@code last} are the sequence numbers of its first and last line.
+     * Returns up to {@code limit} lines directly before or after a line. A block's id is the sequence number of its
+     * first line.
      */
     private Side readSide(LineId from, boolean newer, int limit, boolean all) {
         Comparator<StoredLine> nearest = Comparator.comparingLong(StoredLine::place);

@@ -65,10 +65,10 @@ public final class LineErasureController {
     }
 
     /**
-     * Returns whether a block (stored consecutive lines of one service) must be searched. For a time range, it must
-     * belong to the microservice and overlap the range. For a person, it must have lines from before the request. Both
-     * ends of the block are tested, because {@code isBefore} also accepts future timestamps from a clock that was
-     * ahead.
+     * Returns whether a block (stored consecutive lines of one service) must be searched. For a time range, the block
+     * must belong to the microservice and overlap the range. For a person, the block must have lines from before the
+     * request. That test also accepts future timestamps from a clock that was ahead, so it is applied to both the
+     * earliest and the latest timestamp.
      */
     private static boolean mayContain(Block block, Wanted wanted) {
         Span span = wanted.span();

@@ -30,7 +30,7 @@ public final class LiveLines implements LineListener {
         watchers.forEach(watcher -> watcher.add(lines));
     }
 
-    /** A subscription. When its buffer is full, the oldest lines are dropped and counted. */
+    /** Buffers the lines for one subscriber. When the buffer is full, the oldest lines are dropped and counted. */
     final class Watcher implements AutoCloseable {
         private final LogQuery.Match match;
         private final Deque<StoredLine> buffer = new ArrayDeque<>();

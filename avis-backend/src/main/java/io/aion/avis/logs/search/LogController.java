@@ -34,7 +34,7 @@ public final class LogController {
     private static final Logger LOG = LoggerFactory.getLogger(LogController.class);
 
     private static final int MAX_CONTEXT = 500;
-    /** The minimum interval between events. It looks immediate, and costs a tenth of sending each line separately. */
+    /** Users do not notice this delay. Batching the lines costs a tenth of sending each line separately. */
     private static final long PAUSE_MILLIS = 100;
     /** How long to wait for a line before checking for shutdown. */
     private static final long POLL_MILLIS = 1_000;
@@ -50,7 +50,7 @@ public final class LogController {
     private final JsonMapper json;
     private final Clock clock;
 
-    /** Creates the controller. Its event streams end when the context {@code service} closes. */
+    /** Creates the controller. Its event streams end when the application context closes. */
     public LogController(
             LogWriter writer,
             BlockIndex index,

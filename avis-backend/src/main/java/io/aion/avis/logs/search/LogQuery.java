@@ -94,6 +94,7 @@ record LogQuery(String text, String service, int number, Level level, long from,
                 return fallback;
             }
             boolean digits = value.length() <= MAX_DIGITS && value.chars().allMatch(c -> c >= '0' && c <= '9');
+            // -1 is below every minimum, so anything but a number is rejected below.
             long number = digits ? Long.parseLong(value) : -1;
             if (number < min || number > max) {
                 throw ProblemException.badRequest(

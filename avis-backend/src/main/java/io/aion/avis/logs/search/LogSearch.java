@@ -29,7 +29,7 @@ public final class LogSearch {
 
     /**
      * Returns the newest matching lines, newest first. Lines are stored in blocks, one service per block. Blocks of
-     * different services overlap, so their lines are merged by sequence number ({@code place}).
+     * different services overlap, so their lines are merged by sequence number.
      *
      * @throws DataAccessException if the store is unreachable
      */

@@ -9,8 +9,18 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
 /**
- * The MongoDB document for a {@link Block}, the metadata of consecutive log lines of one service. That class describes
- * the fields.
+ * The MongoDB document for a {@link Block}, the metadata of consecutive log lines of one service. Times are in epoch
+ * milliseconds.
+ *
+ * @param id the sequence number of the first line
+ * @param last the sequence number of the last line
+ * @param lines the number of lines
+ * @param bytes the size in the store
+ * @param arrived the arrival time of the last line
+ * @param from the earliest timestamp of a line
+ * @param to the latest timestamp of a line
+ * @param worst the most severe level of a line
+ * @param reached the position up to which each instance's output is stored
  */
 @Document("logs")
 record BlockDocument(

@@ -20,15 +20,15 @@ import org.springframework.dao.DataAccessException;
  * Erases individual log lines. Lines are stored in compressed blocks, so this class rewrites the affected blocks
  * between two writes of the {@link LogWriter}. Fully erased blocks are deleted.
  *
- * <p>A placeholder replaces each erased line. A block's lines and its metadata are separate documents, so this keeps
- * the line count valid if a crash lets only one of them be written.
+ * <p>Each erased line is replaced with a placeholder, so a block's line count never changes. That count is stored in a
+ * separate document from the lines, and stays valid if a crash lets only one of the two be written.
  */
 public final class LineErasure {
 
     /** The text that replaces an erased line. */
     public static final String ERASED = "(erased)";
 
-    /** The timeout, which is enough to rewrite thousands of blocks. */
+    /** Long enough to rewrite thousands of blocks. */
     private static final long TIMEOUT_MINUTES = 5;
 
     private final LogStore store;
@@ -92,6 +92,7 @@ public final class LineErasure {
         return index.get(found.id()).map(block -> rewriteNow(block, filter)).orElse(0L);
     }
 
+    /** Rewrites or removes a block, and returns the number of newly erased lines. */
     private long rewriteNow(Block block, Predicate<LogLine> filter) {
         BlockBuilder builder = new BlockBuilder(block.service(), block.id(), block.reached());
         // Index 0 counts the lines erased now. Index 1 also includes those erased earlier.

@@ -42,7 +42,7 @@ public final class LogSourceRunner implements AutoCloseable {
      * Creates the runner without starting it.
      *
      * @param errorPrefix the start of the message to report if the source fails
-     * @param warns whether to log a warning each time the reason changes
+     * @param warns whether to log a warning each time the source fails for a new reason
      * @param thread creates the thread, which {@link #close} interrupts
      */
     public LogSourceRunner(String errorPrefix, boolean warns, Thread.Builder thread, Source source) {

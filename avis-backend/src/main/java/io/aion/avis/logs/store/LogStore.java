@@ -25,7 +25,7 @@ import org.springframework.data.mongodb.core.query.Query;
 /**
  * Stores blocks (consecutive log lines of one service) in MongoDB: their lines in {@code logs.lines}, and their
  * metadata in {@code logs}. The metadata is written last and commits the block, so a crash leaves no partial block.
- * Keeping it separate also lets startup skip the lines.
+ * Separate collections also let startup load the metadata without the lines.
  */
 public final class LogStore implements AutoCloseable {
 
@@ -95,8 +95,8 @@ public final class LogStore implements AutoCloseable {
 
     private static <T> void replace(MongoOperations mongo, List<T> documents, Function<T, Long> id) {
         if (!documents.isEmpty()) {
-            // Keep the order. A block records how far its source has been read, so it must not be stored before the
-            // earlier blocks.
+            // Keep the order. A block records how far its source has been read. If it were stored before an earlier
+            // block, a crash could lose that earlier block's lines for good.
             BulkOperations writes =
                     mongo.bulkOps(BulkMode.ORDERED, documents.getFirst().getClass());
             documents.forEach(item -> writes.replaceOne(

@@ -23,8 +23,8 @@ import org.springframework.dao.DataAccessException;
 
 /**
  * Writes log lines in batches and applies the retention policy, on a single thread. Each line gets its sequence number
- * and reaches the listeners at once. While MongoDB is unreachable, nothing is acknowledged, and senders block when the
- * buffer is full.
+ * and reaches the listeners at once, before it is stored. While MongoDB is unreachable, nothing is acknowledged, and
+ * senders block when the buffer is full.
  *
  * <p>MongoDB stores the lines in <em>blocks</em>: documents with consecutive lines of one service. A service's current
  * block is <em>open</em>, and grows with each write. The <em>index</em> lists all stored blocks in memory. A
@@ -104,6 +104,7 @@ public final class LogWriter implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted, or the writer is closed
      */
     public void add(List<LogLine> lines, @Nullable SourcePosition position) throws InterruptedException {
+        // Cap the size, so that lines that exceed the whole buffer do not block forever.
         int weight = (int)
                 Math.min(BUFFER_BYTES, lines.stream().mapToLong(LogLine::weight).sum());
         freeBytes.acquire(weight);
@@ -118,8 +119,8 @@ public final class LogWriter implements AutoCloseable {
             List<StoredLine> numbered = new ArrayList<>(lines.size());
             blocks.add(lines, position, numbered);
             listener.accept(numbered);
-            // The first lines of a batch set its deadline. The first lines that can't be read again after a crash
-            // ("unrepeatable") bring the deadline forward.
+            // The first lines of a batch set its deadline. The first lines without a read position shorten the
+            // deadline, because they can't be read again after a crash.
             boolean deadlineChanges = pending.bytes == 0 || position == null && !pending.unrepeatable;
             pending.bytes += weight;
             pending.unrepeatable |= position == null;
@@ -166,6 +167,7 @@ public final class LogWriter implements AutoCloseable {
             RetentionClock retentionClock = new RetentionClock(index, clock);
             OpenBlocks open = open();
             loaded.complete(null);
+            // Backdate both times, so that the first retention check and the first awaited write are due at once.
             lastSweep = System.nanoTime() - SWEEP_NANOS;
             lastWrite = System.nanoTime() - WriteBatch.PAUSE_NANOS;
             do {
@@ -257,8 +259,8 @@ public final class LogWriter implements AutoCloseable {
                 problem = "";
                 return;
             } catch (DataAccessException | BSONException e) {
-                // BSONException means a malformed response. Retry that too, because another version of the store may
-                // work.
+                // BSONException means a malformed response. Retry in this case too, because the store may be replaced
+                // with a version that works.
                 if (closed) {
                     throw new InterruptedException();
                 }

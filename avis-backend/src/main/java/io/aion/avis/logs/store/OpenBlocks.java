@@ -22,16 +22,17 @@ final class OpenBlocks {
 
     /** The maximum number of service names. A sender might use a new tag for every line. */
     static final int MAX_SERVICES = 1_000;
-    /** The service name for all lines beyond that limit. */
+    /** The service name for the lines of all further services. */
     static final String OTHERS = "others";
     /** The memory limit for open blocks. Beyond it, the least recently used blocks are closed. */
     private static final int MAX_BYTES = 4 << 20;
 
     private final BlockIndex index;
+    /** In access order, so that the least recently used block comes first. */
     private final Map<String, BlockBuilder> open = new LinkedHashMap<>(16, 0.75f, true);
     /** The blocks with unwritten lines, by id. */
     private final Map<Long, BlockBuilder> changed = new LinkedHashMap<>();
-    /** Services that the index does not know yet. */
+    /** The services that have lines but are not in the index yet. */
     private final Set<String> unindexed = new HashSet<>();
 
     private long nextSequence;
@@ -58,6 +59,7 @@ final class OpenBlocks {
         }
     }
 
+    /** Returns the line, or a copy under {@link #OTHERS} if its service is new and the limit is reached. */
     private LogLine limitServices(LogLine line) {
         String service = line.service();
         if (open.containsKey(service) || index.contains(service)) {
@@ -83,7 +85,7 @@ final class OpenBlocks {
         return block;
     }
 
-    /** Returns compressed snapshots of the changed blocks. They must be written before the result of the next call. */
+    /** Returns compressed snapshots of the changed blocks. The caller must write them before any later snapshots. */
     List<LogStore.Packed> takeChanged(long now) {
         List<LogStore.Packed> packed = new ArrayList<>();
         for (BlockBuilder block : changed.values()) {

@@ -7,8 +7,8 @@ import java.time.Clock;
 import java.time.Instant;
 
 /**
- * Provides the current time for log retention. It distrusts a clock that jumps far ahead, which would expire all lines
- * at once.
+ * Provides the current time for log retention. If the wall clock jumps far ahead, all lines would expire at once, so
+ * this class trusts such a jump only after it has persisted for some hours.
  */
 final class RetentionClock {
 

@@ -7,15 +7,15 @@ import java.util.concurrent.TimeUnit;
 final class WriteBatch {
 
     /**
-     * The write interval if a caller is waiting and the batch is small. Each write recompresses whole blocks, the
-     * documents in which lines are stored.
+     * The write interval if a caller is waiting. Writing more often would be expensive, because each write recompresses
+     * whole blocks of lines. A full batch is written at once.
      */
     static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     /** The write interval if no caller is waiting. A crash then loses only lines that needed no acknowledgement. */
     private static final long LONG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
     /**
-     * The write interval if all lines can be read again after a crash of AION, as from a microservice's output file.
-     * Only a power cut may lose them.
+     * The write interval if no caller is waiting, and all lines can be read again after a crash of AION. A
+     * microservice's output file is such a source. Only a power cut can lose these lines.
      */
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 

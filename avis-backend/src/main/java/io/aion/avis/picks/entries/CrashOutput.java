@@ -12,15 +12,15 @@ import java.util.function.Function;
  * a whole stack trace.
  *
  * @param entry the last error, or else the last entry
- * @param context up to five lines, oldest first: the key lines if the entry is a stack trace, or else the last lines
- *     printed
+ * @param context up to five lines, oldest first. For a stack trace, these are its first line and the lines that name
+ *     exceptions. Otherwise they are the last lines printed
  */
 public record CrashOutput(Entry entry, List<StoredLine> context) {
 
     private static final int CONTEXT_LINES = 5;
 
     /**
-     * Extracts that output from an instance's last lines, given oldest first. Returns empty if there are none.
+     * Extracts the crash output from an instance's last lines, given oldest first. Returns empty if there is no output.
      *
      * @param since the time before which errors are unrelated to the crash, in epoch milliseconds
      * @param suppressor returns the name of the rule that suppresses a line, or an empty string
@@ -35,6 +35,7 @@ public record CrashOutput(Entry entry, List<StoredLine> context) {
         if (entries.stream().anyMatch(entry -> entry.rule().isEmpty())) {
             entries.removeIf(entry -> !entry.rule().isEmpty());
         }
+        // Each reduce() selects the last element.
         return entries.stream()
                 .filter(entry -> entry.isError() && entry.main().line().at() > since)
                 .reduce((one, next) -> next)

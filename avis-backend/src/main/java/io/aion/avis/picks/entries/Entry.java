@@ -8,12 +8,10 @@ import java.util.function.Predicate;
 /**
  * A logical log entry: a single line, or a stack trace with its preceding message.
  *
- * @param main the key line; for a stack trace, the exception or its root cause
- * @param context up to five lines, oldest first: a trace's first line and exceptions, or a single line and its
- *     predecessors
- * @param lines the number of lines
+ * @param main the most informative line; for a stack trace, the exception or its root cause
+ * @param context up to five lines, oldest first. For a stack trace, these are its first line and its exceptions. For a
+ *     single line, they are that line and the lines before it
  * @param level the level of the first line; a stack trace counts as an error unless it is logged as a warning
- * @param trace whether the entry is a stack trace
  * @param rule the name of the user's matching rule in {@code avis-rules.yml}, or empty
  */
 public record Entry(StoredLine main, List<StoredLine> context, int lines, Level level, boolean trace, String rule) {

@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  * stderr and child processes, so a trace can resume after unrelated lines.
  *
  * <p>At most two entries are open for more lines: the current entry, and one interrupted trace. Each entry is emitted
- * once, with the recent lines as its context. It may stay open after that; see {@link #pause}.
+ * once, with the recent lines as its context. An entry may stay open after it is emitted; see {@link #pause}.
  */
 public final class EntryAssembler {
 
     private static final int RECENT_LINES = 4;
     /** The number of characters to keep of each line, which is enough to extract its message. */
     private static final int MAX_CHARS = 1_000;
-    /** The maximum gap between two lines of one stack trace, in milliseconds. */
+    /** The maximum time between two lines of one stack trace. */
     private static final long MAX_GAP_MILLIS = 1_000;
-    /** The maximum number of entries to hold back behind an incomplete stack trace. */
+    /** The maximum number of entries to defer behind an incomplete stack trace. */
     private static final int MAX_HELD = 100;
 
     private final Consumer<Entry> out;
     private final Deque<StoredLine> recent = new ArrayDeque<>(RECENT_LINES + 1);
-    /** The complete entries that follow the interrupted trace. They are held back to preserve the order. */
+    /** The complete entries that follow the interrupted trace. They are deferred to preserve the order. */
     private final List<Entry> held = new ArrayList<>();
 
     private @Nullable OpenEntry current;
@@ -94,7 +94,7 @@ public final class EntryAssembler {
 
     /**
      * Leaves the current entry, because the next line does not belong to it. If the entry may be a stack trace, it is
-     * kept as {@link #interrupted}. Any other entry is emitted, or held back until the interrupted trace has been
+     * kept as {@link #interrupted}. Any other entry is emitted, or deferred until the interrupted trace has been
      * emitted.
      */
     private void leaveCurrent() {
@@ -180,8 +180,8 @@ public final class EntryAssembler {
         if (interrupted != null && interrupted.has(isErased)) {
             interrupted = null;
         }
-        // Release the held entries if the erasure has removed the trace that they were waiting for. If the current
-        // entry began before them, it is that trace, which has resumed, so they must keep waiting.
+        // Emit the deferred entries if the trace that they were waiting for has been erased. That trace may also have
+        // resumed: it is then the current entry, and began before the deferred entries. In that case they keep waiting.
         boolean canEmitHeld = interrupted == null
                 && !held.isEmpty()
                 && (current == null

@@ -45,6 +45,7 @@ public final class Field {
         return text.substring(begin, end);
     }
 
+    /** Reads a quoted string up to its closing quote, and resolves JSON escapes. */
     private static String quoted(String text, int begin) {
         StringBuilder value = new StringBuilder();
         for (int pos = begin; pos < text.length() && text.charAt(pos) != '"'; pos++) {

@@ -97,13 +97,14 @@ public final class LineMessage {
                 signs++;
             } else if (c == '.') {
                 dots++;
+            // A T or Z after a digit belongs to an ISO timestamp, and does not count as a letter.
             } else if (Letters.isLetter(c) && (digits == 0 || (c != 'T' && c != 'Z'))) {
                 letters++;
             }
         }
         // A date or time, such as 2026-01-31T10:20:30Z or 10:20:30.123. With more dots, it may be an IP address.
         boolean date = letters == 0 && digits >= 4 && signs >= 1 && dots < 2;
-        // Kubernetes writes E0131 for an error on January 31st.
+        // The glog format of Kubernetes writes E0131 for an error on January 31st.
         boolean glog = letters == 1 && digits == 4 && end - begin == 5 && "IWEF".indexOf(text.charAt(begin)) >= 0;
         // Spring Boot prints the process id and "---" after the level.
         boolean separator = afterPrefix && letters == 0 && (digits == 0 || text.startsWith(" ---", end));

@@ -8,6 +8,7 @@ enum LineShape {
     BLANK,
     /** An indented stack frame: {@code at io.aion.App.main(App.java:12)} or {@code File "app.py", line 3}. */
     FRAME,
+    /** Any other indented line. */
     INDENTED,
     /** {@code Caused by: java.io.IOException: no space left on device}, or {@code [cause]: ...} in Node.js. */
     CAUSE,
@@ -23,7 +24,9 @@ enum LineShape {
     HEADLINE,
     /** A dotted name, as for Python exceptions without a suffix such as Error: {@code socket.timeout: timed out}. */
     DOTTED,
+    /** The start of a Go panic: {@code panic: ...} or {@code fatal error: ...}. */
     PANIC,
+    /** The start of a Go stack: {@code goroutine 1 [running]:}. */
     GOROUTINE,
     /** An unindented line of a Go trace, such as {@code main.read(0x12)}. */
     GO_CALL,
@@ -33,6 +36,7 @@ enum LineShape {
     SOURCE,
     /** A closing bracket, which ends a printed object. */
     BRACKET,
+    /** The last line of a Node.js crash report: {@code Node.js v22.1.0}. */
     NODE_VERSION,
     /** {@code thread 'main' panicked at src/main.rs:2:5:}; the message follows. */
     RUST_PANIC,
@@ -144,6 +148,7 @@ enum LineShape {
         return text.startsWith("File \"", begin) || (text.startsWith("... ", begin) && text.indexOf("more") > 0);
     }
 
+    /** Classifies a line that starts with a letter. */
     private static LineShape ofWord(String text) {
         if (text.startsWith("Traceback (most recent call last)")) {
             return TRACEBACK;

@@ -9,18 +9,18 @@ import java.util.function.Predicate;
 
 /**
  * A multi-line log entry, such as a stack trace, that is still being assembled. It keeps only its first line and its
- * key lines. A {@link TraceState} decides whether the next line belongs to it.
+ * key lines. A {@link TraceState} decides whether the next line belongs to the entry.
  *
  * <p>Key lines name an exception, a cause or a panic message. A line's shape is its role in a stack trace, such as a
- * frame. A rule selects important lines, and the entry takes the first rule that matches any of its lines.
+ * frame. A user's rule selects important lines, and the entry takes the first rule that matches any of its lines.
  */
 final class OpenEntry {
 
-    /** The maximum number of lines in a trace. A Java stack overflow has about 1,000. */
+    /** A Java stack overflow prints about 1,000 lines. */
     private static final int MAX_LINES = 2_000;
     /**
-     * The maximum number of indented lines after an ordinary line. More suggest that the program indents all its
-     * output.
+     * The maximum length of an ordinary entry: a line and the indented lines after it. More indented lines suggest that
+     * the program indents all its output.
      */
     private static final int MAX_PLAIN = 50;
     /** The number of lines to show for an entry, including context. */
@@ -33,7 +33,7 @@ final class OpenEntry {
     private TraceState state;
     private int lines = 1;
     private final Level level;
-    /** Whether the entry is certainly a stack trace. {@link #isTrace()} also accepts an entry that may become one. */
+    /** Whether the entry is certainly a stack trace. See also {@link #isTrace()}. */
     private boolean trace;
 
     private String rule;
@@ -58,8 +58,8 @@ final class OpenEntry {
         if (state == TraceState.PYTHON_LINE
                 && shape == LineShape.HEADLINE
                 && LineShape.mayNameException(keyLines.getLast().line().text())) {
-            // PYTHON_LINE means that the last key line is presumably the traceback's exception. That line also looks
-            // like an exception, so this one starts a separate error.
+            // In the state PYTHON_LINE, the last key line is only presumed to be the traceback's exception. If that key
+            // line also looks like an exception, the traceback is complete, and the new line starts a separate error.
             return TraceState.NONE;
         }
         // After an ordinary line, an indented line starts its own entry if it is a warning or worse, or matches a rule.
@@ -74,7 +74,7 @@ final class OpenEntry {
     /** Appends a line, and moves to the state {@code next}. */
     void append(StoredLine line, LineShape shape, TraceState next, String lineRule) {
         if (state == TraceState.PYTHON_LINE && (next == TraceState.PYTHON || next == TraceState.PYTHON_END)) {
-            // The traceback continues, so the line that was taken for its exception came from another process.
+            // The traceback continues, so the last key line was not its exception. Another process printed that line.
             keyLines.removeLast();
         }
         // In order: a cause, the end of a Python traceback, an exception's name, a Rust panic's message, or an
@@ -151,7 +151,7 @@ final class OpenEntry {
     /**
      * Emits the entry. Late lines can still join it, but it is not emitted again.
      *
-     * @param recent the most recent lines, up to the entry's first line
+     * @param recent the context for a single-line entry: the most recent lines, up to that line
      */
     void emit(List<StoredLine> recent, Consumer<Entry> out) {
         emitted = true;

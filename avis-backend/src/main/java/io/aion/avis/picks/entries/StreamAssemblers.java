@@ -16,11 +16,13 @@ import java.util.function.Predicate;
  */
 public final class StreamAssemblers {
 
+    /** After a stream has paused this long, its open entries are emitted, except for incomplete stack traces. */
     private static final long PAUSE_MILLIS = 500;
-    /** The milliseconds after which an incomplete stack trace is emitted as it is. */
+    /** After a stream has paused this long, even an incomplete stack trace is emitted. */
     private static final long LONG_PAUSE_MILLIS = 10_000;
 
     private final Consumer<Entry> out;
+    /** The streams by {@link #key}, in access order, so that the least recently used stream comes first. */
     private final Map<Integer, Output> streams = new LinkedHashMap<>(16, 0.75f, true);
 
     private static final class Output {
@@ -32,12 +34,12 @@ public final class StreamAssemblers {
         }
     }
 
-    /** Creates an assembler that passes each complete entry to {@code out}. */
+    /** Creates an instance that passes each complete entry to {@code out}. */
     public StreamAssemblers(Consumer<Entry> out) {
         this.out = out;
     }
 
-    /** Returns a key for a line's instance and stream. */
+    /** Returns a key for a line's instance and stream. The two low bits hold the stream. */
     public static int key(StoredLine line) {
         return line.line().number() << 2 | line.line().output().ordinal();
     }

@@ -23,9 +23,11 @@ enum TraceState {
     CHAINED,
     /** In a Python exception group. */
     GROUP,
+    /** In a Go panic or goroutine dump. */
     GO,
     /** After the location of a Rust panic. The next line is its message. */
     RUST_PLACE,
+    /** After the message of a Rust panic. */
     RUST,
     /** After the source location that starts a Node.js crash report. */
     PLACE,
@@ -52,6 +54,7 @@ enum TraceState {
      *     follow it
      */
     TraceState next(LineShape shape, boolean message) {
+        // Node.js prints a source excerpt after the location, and Rust prints its message. Either can have any shape.
         if (this == PLACE) {
             return SOURCE;
         }
@@ -88,7 +91,10 @@ enum TraceState {
         };
     }
 
-    /** In a traceback, the first unindented line is the exception, regardless of its shape. */
+    /**
+     * Handles an unindented line of no particular shape. In a Python traceback, such a line is presumably the
+     * exception. In any other state, it does not continue the entry.
+     */
     private TraceState endOfPython() {
         return this == PYTHON ? PYTHON_LINE : NONE;
     }

@@ -1,12 +1,12 @@
 package io.aion.avis.picks.groups;
 
 /**
- * Tracks how often an event occurs per five-minute window, to detect bursts.
+ * Tracks how often an event occurs per five-minute window, to detect bursts. A window is active if it has events.
  *
  * @param window the index of the current window since the epoch
  * @param count the number of events in the current window
- * @param most the highest count in an earlier window, which decays over time
- * @param windows the number of earlier windows that had events
+ * @param most the peak: the highest count in an earlier window, which decays over time
+ * @param windows the number of earlier active windows
  */
 public record BurstCounter(long window, int count, double most, int windows) {
 
@@ -18,7 +18,7 @@ public record BurstCounter(long window, int count, double most, int windows) {
     private static final double DECAY = 0.999;
     /** The number of active windows needed for a baseline. */
     private static final int BASELINE_WINDOWS = 6;
-    /** The factor over the peak that makes a burst. A restart or a busy hour stays below it. */
+    /** A burst has at least this many times the peak's events. A restart or a busy hour stays below this factor. */
     private static final int BURST_FACTOR = 5;
 
     /** Returns the state after one more event at {@code now}, in epoch milliseconds. */
@@ -29,7 +29,7 @@ public record BurstCounter(long window, int count, double most, int windows) {
                 : new BurstCounter(current, 1, Math.max(count, most * DECAY), windows + (count > 0 ? 1 : 0));
     }
 
-    /** Returns whether there is a baseline. */
+    /** Returns whether enough windows were active to form a baseline. */
     public boolean isLearned() {
         return windows >= BASELINE_WINDOWS;
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Counts events over time, in buckets of 15 s for the last half hour, 10 minutes for the last day, and 12 hours for 30
- * days.
+ * Counts events over time, in buckets that widen with age: 15 s for the last half hour, 10 minutes for the last day,
+ * and 12 hours for the last 30 days.
  */
 public final class CountHistory {
 
@@ -116,6 +116,7 @@ public final class CountHistory {
             if (age > MONTH) {
                 continue;
             }
+            // Round the start down to a multiple of the bucket's new width.
             int begin = starts[i] / width(age) * width(age);
             if (kept > 0 && begin <= starts[kept - 1]) {
                 counts[kept - 1] += counts[i];
@@ -139,6 +140,7 @@ public final class CountHistory {
         for (int i = 0; i < size; i++) {
             long begin = starts[i] * UNIT_MILLIS;
             long end = begin + width(starts[size - 1] - starts[i]) * UNIT_MILLIS;
+            // A bucket ends no later than the next one starts. The last bucket ends just after the last event.
             if (i < size - 1) {
                 end = Math.min(end, starts[i + 1] * UNIT_MILLIS);
             } else {
@@ -155,6 +157,7 @@ public final class CountHistory {
         long assigned = at > begin ? count * (at - begin) / (end - begin) : 0;
         while (at < Math.min(end, to)) {
             int part = (int) ((at - from) * parts.length / (to - from));
+            // The end of this interval, rounded up.
             long next = from + ((part + 1) * (to - from) + parts.length - 1) / parts.length;
             next = Math.min(next, Math.min(end, to));
             long sum = count * (next - begin) / (end - begin);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group of log messages that share a pattern and differ only in some words. To pick a message is to select it as
  * important. The group then has a {@link Pick}: its entry in the list of important log lines, which summarizes the
- * picked messages. Users can acknowledge, mute, merge and split groups. {@link Stored} describes the fields.
+ * picked messages. Users can acknowledge, mute, merge and split groups. Times are in epoch milliseconds.
  */
 public final class Group {
 
@@ -20,10 +20,12 @@ public final class Group {
     private int[] hashes;
     private int shownAs;
     private int split;
+    /** The ids of a split group's subgroups, by their word at the split position. */
     private final Map<String, Integer> parts;
     private BurstCounter pace;
     private long last;
     private boolean news;
+    /** Whether a user has merged or split the group. */
     private boolean touched;
     private boolean acknowledged;
     private long mutedUntil;
@@ -68,6 +70,7 @@ public final class Group {
             long lastTime) {}
 
     Group(int id, String[] words, long now, boolean news) {
+        // A new group is not split (-1), edited, acknowledged, muted or picked.
         this(new Stored(
                 id,
                 String.join(" ", words),
@@ -228,24 +231,22 @@ public final class Group {
         hashes = hashes(wider);
     }
 
-    /** Records an occurrence at {@code now}, in epoch milliseconds, and returns the updated rate. */
+    /** Records an occurrence at {@code now}, and returns the updated burst counter. */
     public BurstCounter recordOccurrence(long now) {
         pace = pace.increment(now);
         last = now;
         return pace;
     }
 
-    /** Returns the time of the last occurrence. */
     public long last() {
         return last;
     }
 
-    /** Returns the time of the first occurrence. */
     public long since() {
         return since;
     }
 
-    /** Returns whether the pattern first appeared after the learning period. */
+    /** Returns whether the pattern first appeared after AION had learned the service's usual messages. */
     public boolean isNovel() {
         return news;
     }
@@ -260,7 +261,7 @@ public final class Group {
         return times;
     }
 
-    /** Records a picked occurrence, and clears the acknowledgement. */
+    /** Records a picked occurrence, and clears the acknowledgement. An acknowledged pick is replaced, not merged. */
     public void pick(Pick next) {
         pick = pick == null || acknowledged ? next : pick.merge(next);
         times.add(1, next.last());
@@ -279,7 +280,7 @@ public final class Group {
         times = new CountHistory();
     }
 
-    /** Records that the notification that a rule of {@code avis-rules.yml} requests for this pick is done. */
+    /** Records that the notification for a rule of {@code avis-rules.yml} is no longer pending. */
     public void markNotified(String rule) {
         pick = pick == null ? null : pick.withoutPending(rule);
     }
@@ -289,7 +290,6 @@ public final class Group {
         return acknowledged;
     }
 
-    /** Sets or withdraws the acknowledgement. */
     public void acknowledge(boolean seen) {
         acknowledged = seen;
     }

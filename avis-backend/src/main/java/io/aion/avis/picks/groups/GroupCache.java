@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fixed-size, direct-mapped cache from a log line's {@link LineTokenizer#hash()} to its {@link Group} of similar
- * lines, shared by all services. Most lines resemble one of the last thousand, and so skip the similarity search.
+ * lines, shared by all services. Most lines have the same hash as one of the last thousand lines, and so need no
+ * similarity search.
  */
 public final class GroupCache {
 
@@ -14,6 +15,7 @@ public final class GroupCache {
     private final Group[] groups = new Group[SIZE];
 
     private static int slot(long hash) {
+        // Fold the hash to 32 bits, and keep the low bits. The slot count is a power of two.
         return (int) (hash ^ hash >>> 32) & SIZE - 1;
     }
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * similarity. See P. He, J. Zhu, Z. Zheng, M. R. Lyu: "Drain: An Online Log Parsing Approach with Fixed Depth Tree",
  * ICWS 2017. The tree has depth 4.
  *
- * <p>A group has a pick if it appears in the list of important log lines. A pinned group is never evicted, because a
- * user has merged, split or permanently muted it.
+ * <p>A group has a <em>pick</em> if it appears in the list of important log lines. A group is <em>pinned</em> if a user
+ * has merged, split or permanently muted it. Pinned groups are never evicted.
  *
  * <p>Users can correct the result. Merged groups stay separate, but are displayed under one id. A split group has a
  * subgroup for each word at the position {@link Group#split()}, which is -1 for all other groups.
@@ -34,16 +34,14 @@ public final class Groups {
     /** The maximum number of subgroups of a split group. Further values stay in the original group. */
     private static final int MAX_SUBGROUPS = 20;
 
-    /**
-     * The eviction order: first the groups that were not picked as important, and within each class the least recently
-     * seen.
-     */
+    /** Orders groups without a pick before those with one, and then the least recently seen first. */
     public static final Comparator<Group> EVICTION_ORDER =
             Comparator.comparing((Group group) -> group.pick() != null).thenComparingLong(Group::last);
 
     private final GroupCache cache;
     private final int seed;
     private final Map<Integer, Group> byId = new LinkedHashMap<>();
+    /** The groups by word count, and then by first word. */
     private final Map<Integer, Map<String, List<Group>>> tree = new HashMap<>();
     private int next = 1;
     private boolean overflowed;
@@ -68,7 +66,7 @@ public final class Groups {
         this.next = stored.next();
         this.overflowed = stored.overflowed();
         stored.groups().forEach(one -> byId.put(one.id(), new Group(one)));
-        // Subgroups ("parts") are reached through their parent, and so stay out of the tree.
+        // Subgroups are reached through their parent, and so stay out of the tree.
         List<Integer> parts = byId.values().stream()
                 .flatMap(group -> group.parts().values().stream())
                 .toList();
@@ -97,6 +95,7 @@ public final class Groups {
         return byId.values().stream()
                 .filter(group -> group.parts().isEmpty() && group.pattern().equals(name))
                 .findFirst()
+                // The argument false means that the group is not reported as new.
                 .orElseGet(() -> add(new String[] {name}, now, false));
     }
 
@@ -221,8 +220,10 @@ public final class Groups {
     private void remove(Group group) {
         byId.remove(group.id());
         Map<String, List<Group>> byFirst = tree.getOrDefault(group.words().length, Map.of());
+        // The group is in the branch of its first word, or in the wildcard branch.
         for (String first : List.of(group.words().length == 0 ? "" : group.words()[0], LineTokenizer.ANY)) {
             List<Group> leaf = byFirst.getOrDefault(first, List.of());
+            // Remove the leaf too if this group was its last. The first check protects the immutable default list.
             if (!leaf.isEmpty() && leaf.remove(group) && leaf.isEmpty()) {
                 byFirst.remove(first);
             }

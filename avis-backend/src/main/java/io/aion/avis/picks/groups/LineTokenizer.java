@@ -8,7 +8,7 @@ import io.aion.avis.picks.entries.Letters;
  */
 public final class LineTokenizer {
 
-    /** The wildcard in patterns. */
+    /** Stands for the varying parts of a message. */
     public static final String ANY = "<*>";
 
     /** The maximum number of words. Further words are ignored. */
@@ -116,7 +116,7 @@ public final class LineTokenizer {
         length += ANY.length();
     }
 
-    /** Returns a hash of the masked message. */
+    /** Returns the FNV-1a hash of the masked message. */
     long hash() {
         long hash = FNV_OFFSET;
         for (int i = 0; i < length; i++) {

@@ -9,17 +9,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details of a group of log messages that was picked as important. A rule is an entry of
- * {@code avis-rules.yml}, which picks matching lines and may send a notification about them.
+ * The details of a group of log messages that was picked as important. A rule is an entry of {@code avis-rules.yml},
+ * which picks matching lines and may send a notification about them. This record is stored as JSON.
  *
- * @param numbers the instances that logged it, in ascending order; empty for other senders
+ * @param numbers the numbers of the instances that logged the messages, in ascending order; empty for senders that are
+ *     not microservices
  * @param first the time of the first occurrence, in epoch milliseconds
  * @param last the time of the last occurrence
  * @param text the message of the last occurrence
  * @param context the lines around the last occurrence, oldest first
- * @param handOn the rules with a pending notification, one name per line; earlier releases stored a single name here
+ * @param handOn the names of the rules with a pending notification, separated by line breaks; earlier releases stored a
+ *     single name here
  * @param ruledBy the time at which each notifying rule last matched, by rule name
- * @param lines the line that each rule in {@code handOn} matched, which need not be the group's last line
+ * @param lines for each rule with a pending notification, the line that it matched, which need not be the group's last
+ *     line
  */
 public record Pick(
         Severity severity,
@@ -63,7 +66,7 @@ public record Pick(
         this.lines = Objects.requireNonNullElse(lines, Map.of());
     }
 
-    /** A message with its context lines. */
+    /** The message that a rule matched, with its context lines. */
     public record Line(String text, List<ContextLine> context) {}
 
     /**
@@ -95,8 +98,8 @@ public record Pick(
 
     /**
      * Returns whether the later occurrence's reason replaces this one. The more important reason code wins. With equal
-     * codes the later occurrence wins, unless it comes from another, less severe rule. Reason codes and severities both
-     * list their most important constant first.
+     * codes the later occurrence wins, unless it comes from another, less severe rule. Both enums list their most
+     * important constant first, so a lower value is more important.
      */
     private boolean yieldsTo(Pick later) {
         int order = later.reason.code().compareTo(reason.code());

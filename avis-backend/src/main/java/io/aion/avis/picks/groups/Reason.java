@@ -13,7 +13,7 @@ public record Reason(Code code, Map<String, Object> values) {
     /** The key of the rule's name in {@code values}. */
     public static final String RULE = "rule";
 
-    /** The kinds of reasons, in order of precedence. */
+    /** The kinds of reasons, in order of precedence. "Values" lists the keys of each kind's details. */
     public enum Code {
         /** A microservice logged the entry just before it crashed. Values: times, code. */
         BEFORE_END,
