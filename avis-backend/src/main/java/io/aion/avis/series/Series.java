@@ -16,7 +16,10 @@ public final class Series {
     /** The retention period. */
     public static final Duration RETENTION = Duration.ofDays(7);
 
-    /** The resolutions, in file order. Each has about as many steps as a screen is wide in pixels. */
+    /**
+     * The resolutions, from finest to coarsest, which is also their order in a file. Each has about as many steps as a
+     * screen has pixels across.
+     */
     private final List<Steps> levels = List.of(
             steps(Duration.ofSeconds(5), Duration.ofHours(1)),
             steps(Duration.ofMinutes(1), Duration.ofDays(1)),
@@ -35,7 +38,8 @@ public final class Series {
             try {
                 series.read(line);
             } catch (IllegalArgumentException | BufferUnderflowException e) {
-                // A power cut truncated this line. Its values were read again from the log.
+                // A power cut truncated this line. Its values are not lost, because AION reads them again from the
+                // kanban log.
             }
         }
         return series;
@@ -46,7 +50,10 @@ public final class Series {
         levels.forEach(level -> level.read(bytes));
     }
 
-    /** Adds a value, in any order. Times are in epoch milliseconds, and {@code at} must not be after {@code now}. */
+    /**
+     * Adds a value. Values may arrive in any order. Times are in epoch milliseconds, and {@code at} must not be after
+     * {@code now}.
+     */
     void add(long at, double value, long now) {
         levels.forEach(level -> level.add(at, value, now));
     }
@@ -65,7 +72,7 @@ public final class Series {
         return encode(true);
     }
 
-    /** Encodes the steps that have changed since the previous line. */
+    /** Encodes, as one line, the steps that have changed since the series was last encoded. */
     String changes() {
         return encode(false);
     }

@@ -43,7 +43,7 @@ public final class SeriesStore {
     private final Clock clock;
     private final Map<FieldPath, Series> series = new HashMap<>();
     private final Set<FieldPath> changed = new HashSet<>();
-    /** The series whose file is up to date apart from the unsaved changes. */
+    /** The fields whose file holds everything except the unsaved changes, so that a save only needs to append. */
     private final Set<FieldPath> appendable = new HashSet<>();
 
     /** Creates a store. The folder is created with the first file. */

@@ -76,8 +76,9 @@ final class Steps {
     }
 
     /**
-     * Returns the longest distance between points that is not a gap. A source that usually has several values per step
-     * should fill every step. A slower source may pause for {@link #GAP_FACTOR} times its median interval.
+     * Returns the longest time between two points that does not count as a gap. A source that usually has several
+     * values per step should fill every step. A slower source may pause for {@link #GAP_FACTOR} times its median
+     * interval.
      */
     private long longestPause(int[] slots) {
         if (slots.length < 2 || median(IntStream.of(slots).mapToLong(slot -> counts[slot])) > 1) {

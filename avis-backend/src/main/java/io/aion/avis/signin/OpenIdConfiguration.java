@@ -19,12 +19,16 @@ import org.springframework.security.oauth2.client.registration.SupplierClientReg
 class OpenIdConfiguration {
 
     /**
-     * Discovers a provider's endpoints on first use, and retries after a failure, so that passwords work while it is
-     * down. The method reference hides the iterable repository, which Spring Security would load at once.
+     * Discovers a provider's endpoints on first use, and retries after a failure. Sign-in by password thus works while
+     * the provider is down.
+     *
+     * <p>Returns a method reference instead of the repository itself. The repository is iterable, and Spring Security
+     * would iterate over it at once, which triggers the discovery.
      */
     @Bean
     ClientRegistrationRepository registrations(OAuth2ClientProperties properties, Providers providers) {
-        // Remove duplicates from relaxed binding. They have no matching provider, which would break all registrations.
+        // Spring's relaxed binding may list a registration twice, for example as my-works and myworks. The duplicate
+        // has no matching provider, which would break all registrations.
         properties.getRegistration().keySet().removeIf(id -> !providers.has(id));
         SupplierClientRegistrationRepository known =
                 new SupplierClientRegistrationRepository(() -> new InMemoryClientRegistrationRepository(

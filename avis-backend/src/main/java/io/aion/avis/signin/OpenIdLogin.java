@@ -127,8 +127,8 @@ final class OpenIdLogin {
     }
 
     /**
-     * Starts the flow at {@code /api/openid?provider=ID}. The path is directly under /api, so that its cookie reaches
-     * the callback.
+     * Starts the flow at {@code /api/openid?provider=ID}. The path is directly under /api. The browser thus scopes the
+     * sign-in cookie to /api, and also sends it to the callback.
      */
     private final class StartResolver implements OAuth2AuthorizationRequestResolver {
 

@@ -20,7 +20,7 @@ import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequ
 final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2AuthorizationRequest> {
 
     private static final Duration MAX_AGE = Duration.ofMinutes(15);
-    /** Anybody can start a sign-in, so the oldest ones are dropped beyond this limit. */
+    /** Anybody can start a sign-in. To limit memory use, the oldest pending sign-ins are dropped beyond this number. */
     private static final int MAX_PENDING = 200;
 
     private final Supplier<Instant> now;

@@ -109,8 +109,8 @@ public final class PageSignIn {
     }
 
     /**
-     * Returns whether the role meets the page's {@code access} level. For pages, the roles rank viewer, screen,
-     * operator.
+     * Returns whether the role meets the page's {@code access} level. For pages, the roles rank from lowest to highest:
+     * viewer, screen, operator.
      */
     private static boolean admits(UserPage page, Role role) {
         return switch (page.access()) {

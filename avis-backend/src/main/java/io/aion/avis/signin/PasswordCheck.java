@@ -36,6 +36,7 @@ final class PasswordCheck {
                     HttpStatus.TOO_MANY_REQUESTS, "too many wrong passwords; try again in a quarter of an hour");
         }
         @Nullable User user = name.flatMap(users::find).orElse(null);
+        // Verify the password even for an unknown user, so that timing does not reveal which users exist.
         if (!passwords.matches(password, user == null ? null : user.hash()) || user == null) {
             throw ProblemResponses.of(HttpStatus.FORBIDDEN, "name or password is wrong");
         }

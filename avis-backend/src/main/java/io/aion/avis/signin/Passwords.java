@@ -12,7 +12,7 @@ import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.security.crypto.password.DelegatingPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
-/** Hashes and verifies passwords one at a time, because each takes about 100 ms of CPU time. */
+/** Hashes and verifies passwords. Runs one operation at a time, because each takes about 100 ms of CPU time. */
 final class Passwords {
 
     private static final int MIN_CHARS = 10;

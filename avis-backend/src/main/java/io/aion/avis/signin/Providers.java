@@ -37,7 +37,8 @@ public final class Providers {
         Map<String, Registration> registrations = new TreeMap<>(Binder.get(environment)
                 .bind(REGISTRATIONS, Bindable.mapOf(String.class, Registration.class))
                 .orElseGet(Map::of));
-        // Remove duplicates: Spring binds my-works from a file and MYWORKS from a variable to two equal entries.
+        // Remove duplicates. If a file configures "my-works" and an environment variable has MYWORKS, Spring binds two
+        // equal entries: "my-works" and "myworks".
         List.copyOf(registrations.keySet()).stream()
                 .filter(id -> !id.equals(asVariable(id)))
                 .forEach(id -> registrations.remove(asVariable(id)));

@@ -17,6 +17,7 @@ public final class SecurityAutoConfigurationFilter implements AutoConfigurationI
         boolean[] matches = new boolean[classes.length];
         for (int i = 0; i < classes.length; i++) {
             String name = classes[i];
+            // A null entry is a class that an earlier filter has already removed.
             matches[i] = name == null || !name.startsWith(SECURITY);
         }
         return matches;

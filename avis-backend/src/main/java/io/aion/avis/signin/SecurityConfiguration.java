@@ -55,7 +55,8 @@ class SecurityConfiguration {
                             audit.refused(request, callers.of(request), HttpStatus.FORBIDDEN);
                             refuse(response, reason);
                         }))
-                // Leave HSTS to the domain's owner, because it may affect other devices.
+                // Leave HSTS to the domain's owner. Browsers would apply it to all ports and subdomains of the host,
+                // which may include other devices.
                 .headers(headers -> headers.httpStrictTransportSecurity(HeadersConfigurer.HstsConfig::disable))
                 .sessionManagement(management -> management.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .requestCache(AbstractHttpConfigurer::disable)
@@ -63,7 +64,10 @@ class SecurityConfiguration {
                 .build();
     }
 
-    /** Allows encoded percent signs in paths, because user-defined names may contain them. No path is decoded twice. */
+    /**
+     * Allows encoded percent signs in paths, because user-defined names may contain them. This is safe because AION
+     * decodes no path twice.
+     */
     @Bean
     HttpFirewall firewall() {
         StrictHttpFirewall firewall = new StrictHttpFirewall();

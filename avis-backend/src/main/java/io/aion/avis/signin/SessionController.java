@@ -93,6 +93,7 @@ public final class SessionController {
                         ? SessionAuthentication.session()
                                 .map(SessionController::view)
                                 .orElseGet(() -> anonymousView(caller))
+                        // A local caller needs no session, so only `here` is set.
                         : new SessionView(true, "", "", "", "", List.of()));
     }
 
@@ -123,6 +124,7 @@ public final class SessionController {
         SessionCookie.SESSION.remove(response, callers.of(request).encrypted());
     }
 
+    /** Rejects a remote caller whose connection is not encrypted, unless the settings allow plain text. */
     static void refusePlainText(Caller caller, SignInProperties settings) {
         if (caller.elsewhere() && !caller.encrypted() && !settings.plainText()) {
             throw ProblemResponses.of(
@@ -151,6 +153,7 @@ public final class SessionController {
 
     private SessionView anonymousView(Caller caller) {
         boolean plainText = !caller.encrypted() && !settings.plainText();
+        // Name what prevents a sign-in: missing encryption, or else the lack of any user and provider.
         String obstacle = plainText ? "plain-text" : !users.all().isEmpty() || providers.hasAny() ? "" : "no-users";
         return new SessionView(false, "", "", "", obstacle, providers.all());
     }

@@ -10,8 +10,8 @@ import org.springframework.http.ResponseCookie;
 import org.springframework.web.util.WebUtils;
 
 /**
- * The cookies for sign-in. They set no path, so the browser derives it from the request. This also works under a
- * reverse proxy's unknown path prefix.
+ * The cookies for sign-in. They have no Path attribute, so the browser derives their path from the request's URL. They
+ * therefore also work under a reverse proxy's path prefix, which AION does not know.
  */
 enum SessionCookie {
     /** Identifies a session. */

@@ -63,7 +63,7 @@ final class SessionFile {
      * Returns a store for one page's sessions.
      *
      * @param page the page's name, or empty for AION's own page
-     * @param persists selects the users whose sessions survive a restart
+     * @param persists selects the users whose sessions survive a restart; only sessions opened with a password do
      */
     SessionStore storeFor(String page, Predicate<SignedInPerson> persists) {
         return new SessionStore() {

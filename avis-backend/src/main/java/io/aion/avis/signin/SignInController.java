@@ -93,6 +93,9 @@ public final class SignInController {
         return uncached(new Token(audit.attempt("", callers.of(request), "code", () -> exchange(codes, code.code()))));
     }
 
+    /**
+     * Consumes a code, and returns the API token. Throws an HTTP error for an invalid code, or after too many failures.
+     */
     static String exchange(Codes codes, String code) {
         try {
             return codes.exchange(code)

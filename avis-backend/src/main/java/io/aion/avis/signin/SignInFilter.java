@@ -28,7 +28,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 public final class SignInFilter extends OncePerRequestFilter {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignInFilter.class);
-    /** Actuator needs no sign-in, just as on the separate port that it usually has. */
+    /** The Actuator endpoints need no sign-in. They usually have a separate port, which has no sign-in either. */
     private static final String ACTUATOR = "/actuator/";
 
     private final ApiGuard guard;
@@ -59,7 +59,7 @@ public final class SignInFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        // Leave an unknown host name to ApiGuard, which rejects it with an explanation.
+        // Let a request with an unknown host name pass, because ApiGuard rejects it with an explanation.
         Caller caller = callers.of(request);
         if (!guard.isAllowedHost(request) || !caller.elsewhere() || isOpen(request, caller)) {
             chain.doFilter(request, response);
@@ -107,8 +107,8 @@ public final class SignInFilter extends OncePerRequestFilter {
     }
 
     /**
-     * Returns whether the path accesses static kanban, the values that are stored under a topic. Their clients can't
-     * send a token. The other paths that need no token locally stay closed to remote callers.
+     * Returns whether the path accesses static kanban, the values that are stored under a topic. The clients of static
+     * kanban can't send a token. Other paths that local callers may use without a token stay closed to remote callers.
      */
     private boolean isStaticKanban(String path) {
         return guard.isOpen(path) && LegacyOpenPaths.isStaticKanban(path);
@@ -122,7 +122,7 @@ public final class SignInFilter extends OncePerRequestFilter {
     private void proceed(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         Optional<Session> session = SessionAuthentication.session();
-        // Do not wrap session requests, because a sign-out must still get its response.
+        // Do not bind the session endpoint's response to the session, because a sign-out must still get its response.
         if (session.isEmpty() || path(request).equals(SessionController.PATH)) {
             chain.doFilter(request, response);
             return;

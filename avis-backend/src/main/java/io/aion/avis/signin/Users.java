@@ -39,7 +39,8 @@ public final class Users {
     /** Returns all users, sorted by name. */
     synchronized List<User> all() {
         Map<String, User> byName = new TreeMap<>();
-        // If a name is in both files, an earlier release has added it again, so the main file wins.
+        // An earlier release does not see the screen file, so after a rollback it may have added the same name to the
+        // main file. The main file wins.
         Stream.concat(read(file).stream(), read(screenFile).stream())
                 .forEach(user -> byName.putIfAbsent(user.name(), user));
         return List.copyOf(byName.values());

@@ -17,8 +17,9 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Blocks requests from users' pages to AION's own API. {@code ApiGuard} compares only host names, and these pages share
- * AION's host. Without this filter, a page's script could write any static kanban, and act with an operator's cookie.
+ * Blocks requests from user-defined pages to AION's own API. {@code ApiGuard} compares only host names, and these pages
+ * share AION's host. Without this filter, a page's script could write any static kanban (values stored under a topic),
+ * and act with an operator's cookie.
  */
 @Order(Ordered.LOWEST_PRECEDENCE - 20)
 final class PageOriginFilter extends OncePerRequestFilter {
@@ -46,8 +47,9 @@ final class PageOriginFilter extends OncePerRequestFilter {
     }
 
     /**
-     * Prefers the browser's {@code Sec-Fetch-Site} header, because a page behind a reverse proxy can't be recognized by
-     * its port.
+     * Returns whether a request may come from a user-defined page. Prefers the browser's {@code Sec-Fetch-Site} header,
+     * because a page behind a reverse proxy can't be recognized by its port. With that header, every request from
+     * another origin counts, as long as any page exists.
      */
     private boolean isFromPage(String origin, @Nullable String site) {
         Set<Integer> pagePorts = ports.get();

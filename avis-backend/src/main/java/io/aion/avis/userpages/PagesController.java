@@ -73,6 +73,7 @@ public final class PagesController {
     record PageLink(String title, String scheme, String host, int port) {
 
         static PageLink of(UserPage page, String node) {
+            // Only a page with a NodePort needs a host. An IPv6 address goes in brackets.
             String host = page.nodePort() == 0 ? "" : node.contains(":") ? "[" + node + "]" : node;
             String title = page.title().isEmpty() ? page.name() : page.title();
             String scheme = page.certificate().isEmpty() ? "http" : "https";
@@ -138,6 +139,7 @@ public final class PagesController {
                 .filter(one -> one.has(Trait.RAISES_ALARMS))
                 .map(Microservice::name)
                 .toList();
+        // The last argument allows access to every field, because this endpoint serves AION's own page.
         return new AlarmHistory(file, rules, (_, _) -> true)
                 .read(new ServiceCalls(pages.dependencies()), thing, from, to);
     }

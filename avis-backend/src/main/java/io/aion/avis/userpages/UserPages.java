@@ -42,8 +42,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs a web server for each user-defined page in {@code services.yml}. A thread reloads the file once a second, and
- * starts or stops servers to match it. Because pages cache kanban (pipeline messages), this class also takes part in
- * data erasures, as a {@link LineCopies}.
+ * starts or stops servers to match it. Pages cache kanban (pipeline messages). This class therefore implements
+ * {@link LineCopies}, so that a request to erase data also clears that cache.
  */
 public final class UserPages implements SmartLifecycle, LineCopies {
 
@@ -104,8 +104,8 @@ public final class UserPages implements SmartLifecycle, LineCopies {
     }
 
     /**
-     * Erases all cached kanban that are older than the erasure request. The cache can't tell which of them derive from
-     * the person's data; only the kanban log can.
+     * Erases all cached kanban that are older than the request to erase a person's data. The cache can't tell which
+     * kanban derive from that person's data; only the kanban log can.
      */
     @Override
     public void erasePerson(Predicate<Instant> earlier) {
@@ -179,8 +179,8 @@ public final class UserPages implements SmartLifecycle, LineCopies {
     }
 
     /**
-     * Starts and stops servers to match the wanted pages. The shared pipeline access is open only while there are
-     * pages.
+     * Starts and stops servers to match the configured pages. The shared {@link PipelineAccess} is open only while
+     * there are pages.
      */
     private void serve(Map<String, UserPage> wanted) {
         // Stop all outdated servers first, because two pages may swap their ports.

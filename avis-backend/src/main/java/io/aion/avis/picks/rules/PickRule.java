@@ -19,9 +19,10 @@ import java.util.Optional;
  * @param level the minimum level
  * @param pattern the pattern that a line must contain, if any
  * @param fields the patterns that fields of the line must match
- * @param times the number of matching lines that cause a pick
- * @param within the milliseconds within which those lines must occur
- * @param silence the milliseconds without a matching line that cause a pick, or 0
+ * @param times the number of matching lines that together cause a pick
+ * @param within the period within which that many lines must match
+ * @param silence the time without a matching line after which the rule creates a pick, or 0 if it does not check for
+ *     silence
  * @param severity the pick's severity, or empty if the rule suppresses picks
  * @param reason the user's explanation
  * @param target the recipients of notifications
@@ -58,14 +59,14 @@ public record PickRule(
     }
 
     /**
-     * Returns the key for the rule's counters. It includes the conditions, so that changing them resets the counters.
+     * Returns the key for the rule's counters. The key includes the name, level, pattern and fields, so changing one of
+     * them resets the counters.
      */
     String key() {
         return String.join(
                 "\n", name, level.name(), pattern.map(Pattern::pattern).orElse(""), fields.toString());
     }
 
-    /** Returns whether the rule applies to a service. */
     public boolean isFor(String service) {
         return from.isEmpty() || from.equals(service);
     }

@@ -36,7 +36,6 @@ import java.util.Set;
 /** Parses and validates {@code avis-rules.yml}, whose rules select important log lines (picks). */
 public final class PickRulesFile {
 
-    /** The file's name. */
     public static final String NAME = "avis-rules.yml";
 
     /** More rules than this would be hard to maintain. */
@@ -50,7 +49,7 @@ public final class PickRulesFile {
      */
     private static final int MAX_PROGRAM = 2_000;
 
-    /** The length from which a part of a URL may be a generated token. */
+    /** A part of a URL that has at least this length may be a generated access token. */
     private static final int TOKEN_LENGTH = 20;
 
     private static final String SUPPRESS = "none";
@@ -82,8 +81,9 @@ public final class PickRulesFile {
             .withReason(text -> "must not stand in the file: write it to AION_HOME/secrets/hook"));
 
     /**
-     * The keys of a rule. {@code Key.of} takes the name, the format, the default and a description. Further arguments
-     * are likely wrong names, for which the error message suggests this key.
+     * The keys of a rule. {@code Key.of} takes the name, the format, the default and a description. Any further
+     * arguments are names that users may type by mistake. For those, the error message suggests this key. The final
+     * {@code true} makes an unknown key an error.
      */
     private static final Group RULE = new Group(
             "a rule",
@@ -243,6 +243,7 @@ public final class PickRulesFile {
         Map<String, Pattern> patterns = new LinkedHashMap<>();
         fields(fields).forEach((name, pattern) -> patterns.put(name, Pattern.compile(pattern)));
         String name = text(fields, "name").orElse("");
+        // Splits "10 in 5m" into the count and the window. By default, a single line causes a pick.
         String[] times = text(fields, "times").orElse("1 in 1s").split(" in ", 2);
         String severity = text(fields, "severity").orElse(Severity.WARNING.word());
         return new PickRule(

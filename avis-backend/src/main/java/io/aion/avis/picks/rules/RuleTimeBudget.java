@@ -11,7 +11,8 @@ public final class RuleTimeBudget {
     private static final long SECOND = 1_000_000_000;
     private static final long BUDGET = SECOND / 5;
     /**
-     * The maximum charge per line. Any more is a stall of the machine, and must not cause other lines to be skipped.
+     * The maximum time that is charged for one line. A longer time means that the machine stalled, and a stall must not
+     * cause other lines to be skipped.
      */
     private static final long MAX_PER_LINE = BUDGET / 10;
 
@@ -44,7 +45,7 @@ public final class RuleTimeBudget {
         return true;
     }
 
-    /** Charges the nanoseconds that one line took. */
+    /** Charges the time that one line took, up to {@link #MAX_PER_LINE}. */
     void charge(long time) {
         used += Math.min(time, MAX_PER_LINE);
     }

@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates the user's rules for one service, and holds their counters and silence timers. A rule creates a pick (an
- * entry in the list of important log lines) after enough matching lines, or after a time without any. Each
- * {@code steady} parameter is the monotonic time in milliseconds.
+ * entry in the list of important log lines) after enough matching lines, or after a time without any. The counters use
+ * the wall clock, and the silence timers use the monotonic clock.
  */
 public final class RuleWatch {
 
-    /** The grace period for a service's first line after a restart, in milliseconds. */
+    /**
+     * After a restart, a service gets this long to log a line before its silence is reported, unless the rule's limit
+     * is shorter.
+     */
     private static final long GRACE_MILLIS = 600_000;
 
     private final List<RuleCounters> counters;
@@ -24,19 +27,18 @@ public final class RuleWatch {
 
     private static final class RuleCounters {
         private final PickRule rule;
-        /** The times of the most recent matches, up to the rule's {@code times}. */
+        /** The times of the most recent matches, in epoch milliseconds. Holds at most as many as the rule requires. */
         private final Deque<Long> hits = new ArrayDeque<>();
 
         /** The number of recent matches that have not produced a pick, because the rule requires several. */
         private int unpicked;
-        /** The matches that led up to picks and that {@link #takeEarlier} has not returned yet. */
+        /** The number of matches that led up to picks, since the last call of {@link #takeEarlier}. */
         private int earlier;
 
         private long quietSince;
         /** When {@link #checkSilence} last requested a save. */
         private long storedAt;
 
-        /** Whether the current silence has been reported. */
         private boolean told;
 
         RuleCounters(PickRule rule, long now) {
@@ -53,6 +55,7 @@ public final class RuleWatch {
                 hits.remove();
             }
             boolean fires = hits.size() == rule.times() && now - hits.element() <= rule.within();
+            // When the rule fires, its unpicked matches become the earlier matches of that pick.
             earlier += fires ? unpicked : 0;
             unpicked = fires ? 0 : Math.min(unpicked + 1, rule.times() - 1);
             return fires;
@@ -67,10 +70,9 @@ public final class RuleWatch {
     public record SilenceTimer(long millis, boolean told) {}
 
     /**
-     * Starts watching a service.
+     * Creates the evaluator for a service.
      *
      * @param rules the rules for all services
-     * @param steady the monotonic time, in milliseconds
      */
     public RuleWatch(List<PickRule> rules, String service, RuleTimeBudget budget, long steady) {
         this.budget = budget;
@@ -80,7 +82,10 @@ public final class RuleWatch {
                 .toList();
     }
 
-    /** Returns the counting rules' recent match times in epoch milliseconds, by {@link PickRule#key()}. */
+    /**
+     * Returns the recent match times of each rule that requires several matches, by {@link PickRule#key()}. The times
+     * are in epoch milliseconds.
+     */
     public Map<String, List<Long>> hits() {
         return counters.stream()
                 .filter(state -> state.rule.times() > 1 && !state.hits.isEmpty())
@@ -112,6 +117,7 @@ public final class RuleWatch {
     public void restarted(long steady) {
         for (RuleCounters state : counters) {
             if (!state.told) {
+                // Ensure that the grace period remains on the timer, or the rule's whole limit if that is shorter.
                 state.quietSince =
                         Math.max(state.quietSince, steady - Math.max(0, state.rule.silence() - GRACE_MILLIS));
             }
@@ -119,9 +125,8 @@ public final class RuleWatch {
     }
 
     /**
-     * Returns the first rule that a line triggers, or {@code null}.
-     *
-     * @param now the time, in epoch milliseconds
+     * Records a line in the counters and timers. Returns the first rule that the line triggers, or {@code null}.
+     * Ignores the line if the time budget is exhausted.
      */
     public @Nullable PickRule evaluate(LogLine line, long now, long steady) {
         if (counters.isEmpty()) {
@@ -162,8 +167,10 @@ public final class RuleWatch {
     }
 
     /**
-     * Returns the name of the rule that keeps a line from being picked, or an empty string. A rule without a severity
-     * does that, if it is the first single-match rule that matches the line. Changes no counter.
+     * Returns the name of the rule that keeps a line from being picked, or an empty string. Changes no counter.
+     *
+     * <p>Only rules that fire on a single line are considered. The first of them that matches decides: it suppresses
+     * the line if it has no severity.
      */
     public String suppressingRule(LogLine line) {
         return counters.stream()
@@ -175,7 +182,7 @@ public final class RuleWatch {
                 .orElse("");
     }
 
-    /** Excludes the last {@code millis}, in which senders were blocked, from the silence timers that have not fired. */
+    /** Excludes a period in which senders were blocked from the silence timers that have not fired. */
     public void skip(long millis, long steady) {
         counters.stream()
                 .filter(state -> !state.told)
@@ -183,9 +190,10 @@ public final class RuleWatch {
     }
 
     /**
-     * Passes each rule whose silence limit is exceeded to {@code out}, once.
+     * Reports each rule whose silence limit is exceeded, once per silence.
      *
-     * @return whether a timer has advanced by 1 % of its limit, and should be saved to survive a restart
+     * @return whether the timers should be saved, because one has advanced by 1 % of its limit since the last such
+     *     request
      */
     public boolean checkSilence(long steady, Consumer<PickRule> out) {
         boolean needsSave = false;

@@ -5,13 +5,13 @@ import java.util.Map;
 
 /**
  * Remembers the last crash of each instance of a service, so that no crash is reported twice. A crash is identified by
- * its exit time, {@code date}, in epoch milliseconds.
+ * its exit time, in epoch milliseconds.
  */
 final class KnownCrashes {
 
     /** Exit times within this many milliseconds belong to the same crash. */
     private static final long SAME_CRASH_MILLIS = 300;
-    /** The largest timestamp error, in milliseconds, that is expected unless the clock was set back. */
+    /** The largest expected error of a timestamp, unless the clock was set back. */
     private static final long MAX_SKEW = 60_000;
 
     private final Map<Integer, Long> exitTimes;
@@ -37,16 +37,18 @@ final class KnownCrashes {
         return known < date ? known : 0;
     }
 
-    /** Returns whether a crash is already known, or predates {@code since}, when the service was first seen. */
+    /** Returns whether a crash is already known, or happened before the service was first seen. */
     boolean has(int instance, long date, PickTime now, long since) {
         Long end = monotonic.get(instance);
         if (end != null) {
             return toMonotonic(date, now) <= end + SAME_CRASH_MILLIS;
         }
         Long known = exitTimes.get(instance);
-        // Without a known crash, allow a margin before `since`, because an instance may crash before its first log line
-        // arrives. A crash that was restored from storage has only a wall-clock time. A time far before it is a new
-        // crash after the clock was set back.
+        // Without a known crash, ignore only those well before the service was first seen, because an instance may
+        // crash before its first log line arrives.
+        //
+        // A crash that was restored from storage has only a wall-clock time. If the new exit time is far before that
+        // time, the clock was set back, and the crash is new.
         return known == null ? date < since - MAX_SKEW : date <= known + SAME_CRASH_MILLIS && date >= known - MAX_SKEW;
     }
 

@@ -20,8 +20,9 @@ import java.util.regex.Pattern;
  * Applies users' actions to picks (important log lines) and to groups of similar messages: acknowledging, muting,
  * merging, splitting and erasing.
  *
- * <p>A group has a pattern: the text of its lines, with a wildcard for each varying word. It has at most one pick, so
- * the same id addresses both. Merged groups stay separate, but are all "shown as" the same group number.
+ * <p>A group has a pattern: the text of its lines, with a wildcard for each varying word. A group has at most one pick,
+ * so the same id addresses both. Merged groups remain separate objects. Their {@code shownAs} is the number of the one
+ * group that represents them all.
  */
 public final class PickChanges {
 
@@ -60,7 +61,7 @@ public final class PickChanges {
                 : Optional.empty();
     }
 
-    /** Applies a change to a group and to all groups merged with it. */
+    /** Applies a change to a group and to all groups merged with it. Returns whether the group exists. */
     private boolean change(String id, Consumer<Group> change) {
         Optional<GroupRef> found = find(id);
         found.ifPresent(ref -> {
@@ -70,12 +71,12 @@ public final class PickChanges {
         return found.isPresent();
     }
 
-    /** Sets or withdraws a pick's acknowledgement, and returns whether the pick exists. */
+    /** Sets or withdraws a pick's acknowledgement, and returns whether its group exists. */
     public boolean acknowledge(String id, boolean seen) {
         return change(id, group -> group.acknowledge(seen));
     }
 
-    /** Mutes a pick until a time in epoch milliseconds, or unmutes it for 0. Returns whether the pick exists. */
+    /** Mutes a pick until a time in epoch milliseconds, or unmutes it for 0. Returns whether its group exists. */
     public boolean mute(String id, long until) {
         return change(id, group -> group.mute(until));
     }
@@ -94,7 +95,8 @@ public final class PickChanges {
     /**
      * Merges groups for display.
      *
-     * @throws InvalidPickChangeException if the groups do not exist, belong to different services, or exceed the limit
+     * @throws InvalidPickChangeException if there are fewer than two groups, a group does not exist, the groups belong
+     *     to different services, or users have changed too many groups
      */
     public void merge(List<String> ids) throws InvalidPickChangeException {
         List<GroupRef> all = ids.stream().flatMap(id -> find(id).stream()).toList();
@@ -167,13 +169,14 @@ public final class PickChanges {
     }
 
     /**
-     * Deletes the group if the filter matches its pattern, tested as a line at the times of both its first and last
-     * occurrence. Otherwise clears its pick if that shows an erased line. Returns whether anything has changed.
+     * Deletes a group that consists only of erased lines. A group does not keep its lines, so its pattern is tested as
+     * a line, at the times of its first and last occurrence. Otherwise clears the group's pick if the pick shows an
+     * erased line. Returns whether anything has changed.
      */
     private static boolean erase(ServicePicks service, Group group, Predicate<LogLine> erased) {
         String pattern = group.pattern();
         Pick pick = group.pick();
-        // NO_TEXT marks the group of an event without a log line, such as silence.
+        // A pattern with this prefix belongs to an event without a log line, such as silence.
         if (!pattern.startsWith(PickView.NO_TEXT)
                 && isErased(erased, service, group.since(), pattern)
                 && isErased(erased, service, group.last(), pattern)) {
@@ -189,8 +192,8 @@ public final class PickChanges {
     }
 
     /**
-     * Also tests a slightly earlier time, because groups and picks record when an entry was complete, not when it
-     * began.
+     * Tests a text as a log line at the given time, and again at a slightly earlier time. Groups and picks record when
+     * a multi-line entry was complete, which may be later than the time of its first line.
      */
     private static boolean isErased(Predicate<LogLine> erased, ServicePicks service, long date, String text) {
         return erased.test(line(service, date, text)) || erased.test(line(service, date - MAX_DELAY_MILLIS, text));
@@ -200,7 +203,10 @@ public final class PickChanges {
         return new LogLine(service.name(), 0, Output.ANY, Level.NONE, at, text);
     }
 
-    /** Limits the number of groups that users have changed, because those are never evicted. */
+    /**
+     * Limits the number of pinned groups. A group is pinned, and never evicted, once a user has merged, split or
+     * permanently muted it.
+     */
     private void checkLimit(ServicePicks service) throws InvalidPickChangeException {
         if (service.groups().pinnedCount() > maxGroups / 2) {
             throw new InvalidPickChangeException("too many groups of this service were merged and split already");

@@ -4,7 +4,7 @@ package io.aion.avis.picks.state;
  * The limits for picks (important log lines) and their groups of similar messages.
  *
  * @param groups the maximum number of groups across all services
- * @param learn how long a service is observed before its messages can count as new, in milliseconds
+ * @param learn how long a service is observed before its messages can count as new
  * @param onlyRules whether to disable the built-in reasons, so that only rules create picks
  */
 public record PickLimits(int groups, long learn, boolean onlyRules) {
@@ -19,12 +19,14 @@ public record PickLimits(int groups, long learn, boolean onlyRules) {
      *
      * @param groups the maximum number of groups
      * @param picks the maximum number of groups with a pick, which need more memory
-     * @param outputs the maximum number of streams whose entries are assembled at once
+     * @param outputs the maximum number of output streams (an instance's stdout or stderr) whose lines are combined
+     *     into multi-line entries at the same time
      */
     record ServiceLimits(int groups, int picks, int outputs) {}
 
     ServiceLimits perService() {
         int share = Math.clamp(groups, MIN_PER_SERVICE, MAX_PER_SERVICE);
+        // Allow a pick and a stream for every fifth group, but at least three of each.
         return new ServiceLimits(share, Math.max(3, share / 5), Math.max(3, share / 5));
     }
 }

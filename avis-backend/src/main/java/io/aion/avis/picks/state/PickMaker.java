@@ -18,7 +18,10 @@ final class PickMaker {
 
     private PickMaker() {}
 
-    /** Creates a pick for a line. {@code date} is in epoch milliseconds. */
+    /**
+     * Creates a pick for a line. The last three arguments of {@link Pick} hold its notification state, which starts
+     * empty.
+     */
     static Pick of(RatedReason rated, StoredLine main, List<StoredLine> context, long date) {
         int number = main.line().number();
         return new Pick(
@@ -43,6 +46,7 @@ final class PickMaker {
                 date,
                 date,
                 "",
+                // No line has the sequence number 0, so none is marked.
                 toContext(last, 0),
                 "",
                 Map.of(),

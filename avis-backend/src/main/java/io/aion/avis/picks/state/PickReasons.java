@@ -22,7 +22,7 @@ final class PickReasons {
 
     /** The minimum number of entries in five minutes for a burst. */
     private static final int MIN_BURST = 30;
-    /** How long after its first occurrence a new kind of message is picked as new, in milliseconds. */
+    /** How long after its first occurrence a new kind of message is picked as new. */
     private static final long NOVEL_MILLIS = 600_000;
 
     private static final String SINCE = "since";
@@ -70,8 +70,8 @@ final class PickReasons {
     }
 
     /**
-     * Returns the reason for a health alert. Most kinds share the code {@code ERROR}, because after a downgrade the
-     * previous release could not read a stored pick with a new code.
+     * Returns the reason for a health alert ("trouble"). Most kinds of alert share the code {@code ERROR}. A new code
+     * for each would break a downgrade, because the older release could not read the stored picks.
      */
     static RatedReason trouble(DeviceTrouble trouble) {
         Code code = switch (trouble.kind()) {
@@ -81,7 +81,8 @@ final class PickReasons {
             case STUCK -> Code.STUCK;
             default -> Code.ERROR;
         };
-        // For a generic alert, use its short text. Its detailed reason quotes log lines, which have their own picks.
+        // For a generic alert, use the short text. The alert's detailed reason quotes log lines, and those lines are
+        // picked separately.
         String text = code == Code.ERROR ? trouble.text() + "." : trouble.reason();
         Map<String, Object> values = new HashMap<>(trouble.figures());
         values.putAll(

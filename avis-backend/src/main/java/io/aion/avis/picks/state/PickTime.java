@@ -3,7 +3,7 @@ package io.aion.avis.picks.state;
 /**
  * The current time on two clocks.
  *
- * @param date the wall clock, in epoch milliseconds
- * @param steady the monotonic clock, in milliseconds
+ * @param date the time on the wall clock
+ * @param steady the time on the monotonic clock
  */
 public record PickTime(long date, long steady) {}

@@ -29,11 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Picks {
 
-    /** The same limit as in the log store. */
+    /** The maximum number of services, which is the same as in the log store. */
     private static final int MAX_SERVICES = 1_000;
 
     private final Map<String, ServicePicks> services = new HashMap<>();
     private SharedPickState shared;
+    /** Saves a map lookup for consecutive lines of the same service. */
     private @Nullable ServicePicks lastUsed;
     private @Nullable PickTime lastTick;
     /** The number of groups that can be added before the total must be recounted. */
@@ -45,7 +46,7 @@ public final class Picks {
      * A pending notification.
      *
      * @param line the matched line, which distinguishes this occurrence from later ones; {@code null} if an earlier
-     *     release stored it
+     *     release stored the pick
      */
     public record PendingNotification(PickRule rule, PickView pick, Pick.@Nullable Line line) {}
 
@@ -116,8 +117,11 @@ public final class Picks {
     }
 
     /**
-     * Enforces the total limit on groups. Evicts the groups without a pick first, the least recently seen first.
-     * Sorting is expensive, so it frees extra space: up to 10 % of the limit, but only 1 % if more would evict picks.
+     * Enforces the total limit on groups. Evicts groups without a pick before those with one, and in each set the least
+     * recently seen first.
+     *
+     * <p>Sorting is expensive, so this method evicts more than the excess: another 1 % to 10 % of the limit. Beyond 1
+     * %, it evicts only groups without a pick.
      */
     private void evictIfFull() {
         int limit = shared.limits().groups();
@@ -165,8 +169,8 @@ public final class Picks {
      * are silent or log unusually much.
      *
      * @param isStopped tests whether a microservice is currently not running
-     * @param blocked whether the log store is failing. That may block the services that send lines, so this time does
-     *     not count as silence
+     * @param blocked whether the log store is failing. A failing store may block the services that send lines, so the
+     *     time since the previous tick does not count as silence
      */
     public void tick(PickTime now, Predicate<String> isStopped, boolean blocked) {
         long blockedMillis = blocked && lastTick != null ? Math.max(0, now.steady() - lastTick.steady()) : 0;
@@ -259,7 +263,7 @@ public final class Picks {
 
     private static Optional<PendingNotification> due(
             ServicePicks service, Group group, long last, PickRule rule, PickView.Period period) {
-        // Also search around the pick's own time, because the clock may have been set since.
+        // Also search around the pick's own time, because the clock may have been changed after the pick was made.
         return Stream.of(period, period.around(last))
                 .flatMap(time -> Stream.ofNullable(PickView.of(service, group, time, rule)))
                 .findFirst()

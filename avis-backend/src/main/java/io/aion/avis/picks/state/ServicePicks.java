@@ -28,21 +28,17 @@ import org.jspecify.annotations.Nullable;
  * Crashes, silence, bursts and health alerts also cause picks. The user's rules in {@code avis-rules.yml} pick or
  * suppress further lines, and may send notifications.
  *
- * <p>A line's {@code place} is its sequence number. {@link PickTime} has the wall clock ({@code date}) and the
- * monotonic clock ({@code steady}).
+ * <p>A line's {@link StoredLine#place()} is its sequence number.
  */
 final class ServicePicks {
 
     /** The minimum number of lines in five minutes for a burst of the whole service. */
     private static final int MIN_BURST = 1_000;
 
-    /** A rule notifies again if its line recurs after a gap of this many milliseconds. */
+    /** A rule notifies again if it matches after a gap of this length. */
     private static final long RENOTIFY_MILLIS = 3_600_000;
 
-    /**
-     * An error up to this many milliseconds before a crash counts as its cause, because a program may retry and clean
-     * up first.
-     */
+    /** An error up to this long before a crash counts as its cause, because a program may retry and clean up first. */
     private static final long CAUSE_WINDOW = 60_000;
 
     private final StoredService initial;
@@ -53,8 +49,8 @@ final class ServicePicks {
     private final UnpickedEntries unpicked = new UnpickedEntries();
     private final String id;
     /**
-     * For each output stream, the sequence number at which its entry began, if that entry was incomplete at the last
-     * save. After a restart, lines from there on are assembled again, but not counted again.
+     * The multi-line entries that were incomplete at the last save: for each output stream, the sequence number of the
+     * entry's first line. After a restart, the lines from there on are assembled again, but not counted again.
      */
     private final Map<Integer, Long> firstPending;
 
@@ -71,6 +67,7 @@ final class ServicePicks {
     /** The five-minute window of the last reported burst, so that each window is reported only once. */
     private long burstWindow;
 
+    /** The time that the latest call has passed in. Callbacks such as {@link #onEntry} read it. */
     private PickTime now;
     private boolean changed;
     private long count;
@@ -181,7 +178,10 @@ final class ServicePicks {
         firstPending.clear();
     }
 
-    /** Processes a line. Ignores a line that was already processed, unless {@link #firstPending} requires it. */
+    /**
+     * Processes a line. Ignores a line that was already processed, unless it belongs to an entry in
+     * {@link #firstPending}.
+     */
     void add(StoredLine stored, PickTime at) {
         if (stored.place() > lastSequence) {
             lastSequence = stored.place();
@@ -245,7 +245,8 @@ final class ServicePicks {
     }
 
     /**
-     * Schedules a rule's notification for the first match, and for a match after an hour's gap or an acknowledgement.
+     * Adds a pending notification to a pick if the rule has a recipient and the group is not muted. A rule notifies on
+     * its first match, and again on a match that follows an hour's gap or an acknowledgement.
      */
     private Pick withNotification(Pick next, Group group, @Nullable PickRule rule) {
         // If this group was merged into another, the other group's mute applies.
@@ -256,6 +257,7 @@ final class ServicePicks {
         Pick before = group.pick();
         Map<String, Long> times = new HashMap<>(before == null || group.isAcknowledged() ? Map.of() : before.ruledBy());
         times.values().removeIf(at -> Math.abs(now.date() - at) > RENOTIFY_MILLIS);
+        // The rule is absent from the map if it has not matched recently.
         boolean notifies = times.put(rule.name(), now.date()) == null;
         return next.withRuleMatch(times, notifies ? rule.name() : "");
     }
@@ -264,7 +266,7 @@ final class ServicePicks {
      * Runs the time-based checks: open entries, silence and bursts.
      *
      * @param stopped whether the microservice is currently not running
-     * @param waited the milliseconds for which senders were blocked
+     * @param waited how long senders were blocked since the previous tick
      */
     void tick(PickTime at, boolean stopped, long waited) {
         now = at;
@@ -307,13 +309,13 @@ final class ServicePicks {
         group.pick(withNotification(PickMaker.of(why, outputs.recent(), now.date()), group, rule));
     }
 
-    /** Returns whether the crash at {@code date}, in epoch milliseconds, has already been recorded. */
+    /** Returns whether the crash at this time, in epoch milliseconds, has already been recorded. */
     boolean isKnownCrash(int instance, long date, PickTime at) {
         return crashes.has(instance, date, at, initial.since());
     }
 
     /**
-     * Records a crash, and picks the instance's last relevant entry.
+     * Records a crash, and picks the log entry that most likely explains it.
      *
      * @param instance a key that is unique among the service's instances and their copies
      * @param before the instance's last lines, oldest first
@@ -328,6 +330,7 @@ final class ServicePicks {
             outputs.flush(main);
             Group group = group(output.entry());
             RatedReason why = PickReasons.beforeCrash(group, code);
+            // Here an entry has a rule name only if that rule suppresses it.
             boolean error = output.entry().isError() && output.entry().rule().isEmpty();
             boolean counted =
                     group.times().last() >= date - CAUSE_WINDOW && (error || unpicked.wasPicked(group, main.place()));

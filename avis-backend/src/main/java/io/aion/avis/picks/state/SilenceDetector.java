@@ -3,8 +3,8 @@ package io.aion.avis.picks.state;
 import java.time.Duration;
 
 /**
- * Detects that a service has stopped logging: for at least ten minutes, and three times its longest earlier pause. All
- * times are monotonic milliseconds.
+ * Detects that a service has stopped logging. A pause counts as silence once it has lasted at least ten minutes, and
+ * three times as long as the service's longest earlier pause. All times are monotonic milliseconds.
  */
 final class SilenceDetector {
 
@@ -18,7 +18,7 @@ final class SilenceDetector {
     /**
      * Restores the saved state.
      *
-     * @param longestPause the longest pause so far, in milliseconds
+     * @param longestPause the longest pause so far
      * @param reported whether the current silence has already been reported
      */
     SilenceDetector(long longestPause, boolean reported, long now) {
@@ -47,12 +47,12 @@ final class SilenceDetector {
         lastLineAt = now;
     }
 
-    /** Excludes the last {@code millis} from the current pause. */
+    /** Excludes a period in which the service was blocked from the current pause. */
     void skip(long millis, long now) {
         lastLineAt = Math.min(lastLineAt + millis, now);
     }
 
-    /** Returns the pause in milliseconds when it first becomes abnormal, and otherwise 0. */
+    /** Returns the length of the current pause when it first counts as silence, and otherwise 0. */
     long check(long now) {
         long pause = now - lastLineAt;
         if (reported || pause < Math.max(MIN_MILLIS, FACTOR * longestPause)) {

@@ -8,22 +8,23 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The stored progress and statistics with which AION picks the important lines from one service's log.
+ * The stored progress and statistics with which AION picks the important lines from one service's log. The component
+ * names are part of the storage format.
  *
- * @param since the time of its first line, in epoch milliseconds
+ * @param since the time of the service's first line, in epoch milliseconds
  * @param last the sequence number of the last processed line
  * @param waiting for each output stream, the sequence number at which an unfinished log entry begins, such as a stack
  *     trace that may get more lines
  * @param microservice whether AION runs the service
  * @param pace the number of lines per five minutes, to detect bursts
  * @param longestPause the longest gap between two lines, in milliseconds
- * @param ends the time of the last crash of each instance and copy
+ * @param ends the time of the last crash of each instance and copy, in epoch milliseconds
  * @param lines the line counts, from {@link io.aion.avis.picks.groups.CountHistory#packed()}
  * @param picked the counts of picked lines, in the same format
  * @param lastTime the time of the last line
- * @param hits the recent match times of the rules that count matching lines
+ * @param hits the recent match times of each rule that requires several matching lines
  * @param silent whether the service's silence has been reported
- * @param quiet the timers of the rules that report missing lines
+ * @param quiet the silence timer of each rule that reports missing lines
  * @param groups the service's messages, clustered by similarity
  */
 public record StoredService(

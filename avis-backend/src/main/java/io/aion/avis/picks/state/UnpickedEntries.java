@@ -20,7 +20,6 @@ final class UnpickedEntries {
     private static final class Unpicked {
         /** The number of entries since the last picked one. */
         private long entries;
-        /** The sequence number of the last picked entry. */
         private long lastPicked;
     }
 
@@ -37,7 +36,7 @@ final class UnpickedEntries {
      * Records a picked entry.
      *
      * @param earlier the number of preceding entries that also belong to the pick
-     * @return how many of those have not been counted yet
+     * @return how many of these preceding entries have not been counted yet
      */
     int recordPicked(Group group, long sequence, int earlier) {
         Unpicked unpicked = of(group);

@@ -35,11 +35,11 @@ public final class Attempts {
     }
 
     /**
-     * Starts an attempt. It counts as failed until {@link #succeeded} is called, so concurrent attempts can't bypass the
-     * limit.
+     * Starts an attempt. It counts as failed until {@link #succeeded} is called, so concurrent attempts can't bypass
+     * the limit.
      *
-     * @param address the caller's address, or empty if unknown; then only the user's limit applies, so that one caller
-     *     can't block all others
+     * @param address the caller's address, or empty if unknown. Without an address, only the user's limit applies.
+     *     Otherwise one caller could block all other callers whose address is unknown
      * @return whether the password may be checked
      */
     public synchronized boolean begin(String address, String user) {
@@ -76,6 +76,7 @@ public final class Attempts {
     }
 
     private void add(String key) {
+        // Remove and insert the key again, so that it moves to the end of the map.
         Deque<Instant> times = tries.remove(key);
         while (tries.size() >= limits.remembered()) {
             tries.remove(tries.keySet().iterator().next());

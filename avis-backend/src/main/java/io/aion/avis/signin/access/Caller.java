@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 /**
  * The origin of a request, as far as it can be determined.
  *
- * @param elsewhere whether it comes from another machine; a local reverse proxy connects from loopback, so host names
- *     and headers count too
- * @param proxied whether it passed through a reverse proxy
+ * @param elsewhere whether the request comes from another machine. A request from the loopback interface also counts as
+ *     remote if its host name or headers reveal a local reverse proxy
+ * @param proxied whether the request passed through a reverse proxy
  * @param encrypted whether the client's connection uses TLS
- * @param address the key for limiting password attempts; empty if a proxy hides the client's address, so that its users
- *     do not share one limit
+ * @param address the key for limiting password attempts; empty if a proxy hides the client's address, so that the
+ *     proxy's users do not share one limit
  */
 public record Caller(boolean elsewhere, boolean proxied, boolean encrypted, String address) {
 
@@ -66,8 +66,8 @@ public record Caller(boolean elsewhere, boolean proxied, boolean encrypted, Stri
         if (!trustedPeer) {
             return new Caller(elsewhere, proxied, encrypted, network(request.peer()));
         }
-        // The client is the last X-Forwarded-For entry that is not a trusted proxy, and could have forged all earlier
-        // entries. So an unparsable entry, which becomes "", also ends the search.
+        // The client is the last X-Forwarded-For entry that is not a trusted proxy. The client could have forged all
+        // earlier entries, so they are never used. An unparsable entry becomes "", and also ends the search.
         String address = parts(request.forwardedFor()).reversed().stream()
                 .filter(part -> !part.isEmpty())
                 .map(Caller::withoutPort)

@@ -29,7 +29,7 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
         return viewers.contains(EVERYBODY) || anyOf(viewers, values) ? Optional.of(Role.VIEWER) : Optional.empty();
     }
 
-    /** Explains, in one line for the log, why the claims grant no {@link #role}. */
+    /** Explains, in one line for the log, why the claims grant no role. */
     public String refusal(Map<String, ?> claims) {
         List<String> values = values(claims);
         return values.isEmpty()
@@ -41,8 +41,8 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
     }
 
     /**
-     * Matches values, ignoring the leading slash of Keycloak's group paths. {@code /guests/maintenance} does not match
-     * {@code maintenance}.
+     * Returns whether any value is allowed. Ignores the leading slash of Keycloak's group paths, so
+     * {@code /maintenance} matches {@code maintenance}. {@code /guests/maintenance} does not.
      */
     private static boolean anyOf(List<String> allowed, List<String> values) {
         return values.stream()
@@ -59,6 +59,7 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
         for (String name : claims.containsKey(claim) ? List.of(claim) : List.of(claim.split("\\."))) {
             found = found instanceof Map<?, ?> object ? object.get(name) : null;
         }
+        // A claim has a list of values, a single value, or none.
         return found instanceof Collection<?> several
                 ? several.stream().map(String::valueOf).toList()
                 : found == null ? List.of() : List.of(found.toString());

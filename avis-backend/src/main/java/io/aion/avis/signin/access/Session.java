@@ -35,7 +35,10 @@ public final class Session {
         ended = true;
     }
 
-    /** Returns the time of last use. Guarded by the lock of {@link Sessions}, like {@link #touch}. */
+    /**
+     * Returns the time of last use. Callers of this method and of {@link #touch} must hold the lock of
+     * {@link Sessions}.
+     */
     Instant lastUsed() {
         return lastUsed;
     }

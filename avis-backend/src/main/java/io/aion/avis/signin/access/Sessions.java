@@ -65,7 +65,10 @@ public final class Sessions {
         return new OpenedSession(id, session);
     }
 
-    /** Returns the session with this id, and resets its idle timer. */
+    /**
+     * Returns the session with this id, and resets its idle timer. Loads a session from before a restart from the
+     * store.
+     */
     public synchronized Optional<Session> use(String id) {
         endIdle();
         Optional<Session> session =

@@ -5,7 +5,7 @@ package io.aion.avis.signin.access;
  *
  * @param name the user's name, or empty after a sign-in with a code
  * @param role the user's permissions
- * @param source the authentication method; the same name may belong to different users in each
+ * @param source the authentication method; users with the same name but different methods are different users
  */
 public record SignedInPerson(String name, Role role, Source source) {
 

@@ -22,6 +22,7 @@ public record User(String name, Role role, String hash) {
 
     /** Trims and Unicode-normalizes a typed name. Returns empty if it is not a valid name. */
     public static Optional<String> name(String typed) {
+        // Skip the normalization of input that is far too long to be a name.
         String name = Normalizer.normalize(typed.length() > 200 ? "" : typed.strip(), Normalizer.Form.NFC);
         return NAME.matcher(name).matches() ? Optional.of(name) : Optional.empty();
     }
@@ -29,7 +30,7 @@ public record User(String name, Role role, String hash) {
     /**
      * Parses a users file.
      *
-     * @throws IllegalArgumentException for an invalid line; the message has only its number, and not its content
+     * @throws IllegalArgumentException for an invalid line; the message has only the line's number, and not its content
      */
     public static List<User> read(String text) {
         List<String> lines = text.lines().toList();

@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param json the value as JSON text, because a browser would round a large integer
  * @param at the kanban's event time, in epoch milliseconds
- * @param pause the milliseconds since the previous value, or 0 for the first
+ * @param pause the interval since the previous value in milliseconds, or 0 for the first value
  */
 public record FieldValue(String json, long at, long pause) {
 
@@ -33,6 +33,7 @@ public record FieldValue(String json, long at, long pause) {
         }
     }
 
+    /** Creates the field's next value. Replaces an overlong value with a truncated string. */
     static FieldValue of(Found found, long at, @Nullable FieldValue before) {
         String json = JsonMapper.shared().writeValueAsString(found.value());
         if (json.length() > MAX_LENGTH) {
@@ -61,6 +62,7 @@ public record FieldValue(String json, long at, long pause) {
         if (node instanceof List<?> list && isBeyond(list, path.split("\\.", 2)[0])) {
             return Optional.of(new Found(null));
         }
+        // Try the whole path as a key first, and then ever shorter prefixes that end before a dot.
         for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
             Optional<Found> step = child(node, path.substring(0, end));
             if (step.isPresent()) {
@@ -86,8 +88,8 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /**
-     * Returns whether a value with the time {@code otherAt} replaces this one. An older value does so only if this one
-     * lies in the future, because the clock was set back.
+     * Returns whether a value with the time {@code otherAt} replaces this value. A newer value always does. An older
+     * value does only if this value's time lies in the future, which means that the clock was set back.
      */
     boolean isReplacedBy(long otherAt, long now) {
         return otherAt >= at || at > now;
@@ -102,8 +104,9 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /**
-     * Works like {@link #isStale}, but without the one-minute cap, so that a sensor that sends every five minutes does
-     * not look stale. A first value, whose interval is unknown, is overdue after a minute.
+     * Returns whether the value is older than three of its intervals, and older than 5 s. Unlike {@link #isStale}, this
+     * limit has no one-minute cap, so it suits a sensor that sends every five minutes. A first value, whose interval is
+     * unknown, is overdue after a minute.
      */
     public boolean isOverdue(long now) {
         return Math.abs(now - at) > (pause == 0 ? MAX_STALE_MILLIS : Math.max(3 * pause, MIN_STALE_MILLIS));

@@ -52,7 +52,8 @@ public final class FollowedKanban {
     private final Clock clock;
     private final RecentItems<ShownKanban> recent;
     /**
-     * The latest kanban of each microservice and the latest value of each field. Unlike {@link #recent}, it is saved.
+     * The latest kanban of each microservice and the latest value of each field. Unlike {@link #recent}, this data is
+     * saved.
      */
     private final PageMemory memory;
     /** The microservices that pages "follow": the pages receive their whole kanban, not just single fields. */
@@ -90,7 +91,8 @@ public final class FollowedKanban {
         this.series = series;
         this.links = links;
         this.clock = clock;
-        // Start from the clock, so that a browser's position from before a restart is detected as a gap.
+        // Start the positions at the current time. A browser's position from before a restart is then far lower, and is
+        // detected as a gap.
         long position = clock.millis() * 1_000;
         PageMemory.Stored stored = load().orElse(new PageMemory.Stored(null, position, List.of(), Map.of(), List.of()));
         recent =
@@ -131,8 +133,8 @@ public final class FollowedKanban {
     /**
      * Processes logged kanban up to a position. Returns whether there is anything new for subscribers.
      *
-     * @param live false while catching up after a restart; browsers may have seen these kanban, so they get only the
-     *     latest
+     * @param live false while the feed catches up after a restart. Browsers may have seen these kanban already, so they
+     *     receive only each microservice's latest kanban
      */
     public synchronized boolean add(List<LoggedKanban> kanban, Position last, boolean live) {
         long before = recent.position();
@@ -140,7 +142,8 @@ public final class FollowedKanban {
             List<FieldPath> shown = fields.stream()
                     .filter(field -> field.service().equals(one.service()))
                     .toList();
-            // A null entry is a receipt for a kanban that was handled without an output, so there is nothing to show.
+            // A null entry is a receipt: it only records that a kanban was handled without an output. It has nothing to
+            // show.
             if (one.entry() != null && sources.contains(one.service())) {
                 one.content().ifPresent(content -> add(one, content, shown, live));
                 changed = true;
@@ -180,7 +183,7 @@ public final class FollowedKanban {
     /** Finds the thing that the kanban's {@code by} field names, and updates that thing's value and chart. */
     private void addToThing(ThingField field, Kanban content, long at) {
         Optional<FieldValue.Found> named = FieldValue.find(content.metadata(), field.by());
-        // The kanban describes a machine without naming it, so derive a name.
+        // A machine's kanban may lack the field with the machine's name. Derive the name from its other metadata then.
         if (named.isEmpty()
                 && field.by().equals(Limits.MACHINE)
                 && content.metadata().containsKey("machine")) {
@@ -210,7 +213,8 @@ public final class FollowedKanban {
     }
 
     /**
-     * Removes a {@link Thing} until its next kanban. Saves at once, so that a restart does not restore it from the log.
+     * Removes a {@link Thing} until its next kanban arrives. Saves at once, so that a restart does not restore the
+     * thing from the log.
      */
     public synchronized void forget(ShowItem.Repeat repeat, String thing) {
         memory.things().forget(ThingField.of(repeat), thing);
@@ -230,7 +234,10 @@ public final class FollowedKanban {
         return recent.position();
     }
 
-    /** Returns the microservices' kanban after a position. If those were evicted, returns the latest kanban of each. */
+    /**
+     * Returns the subscribed microservices' kanban after a position. If some of those kanban were evicted, a
+     * microservice without a buffered kanban gets its latest kanban instead.
+     */
     public synchronized Updates since(long position, Set<String> wanted) {
         RecentItems.Since<ShownKanban> since = recent.since(position);
         long next = since.position() - since.items().size();
@@ -276,7 +283,7 @@ public final class FollowedKanban {
     }
 
     public synchronized void erase(Predicate<ShownKanban> erased) {
-        // Single items can't be removed, so markGap discards the whole buffer.
+        // The buffer can't remove single items, so markGap discards all of them.
         if (recent.since(0).items().stream().anyMatch(erased)) {
             recent.markGap();
         }
@@ -288,7 +295,7 @@ public final class FollowedKanban {
 
     /** Saves the charts before the log position, so that a crash in between repeats values rather than losing them. */
     public synchronized void save() {
-        // The log position advances without setting `changed`, so always save if there is one.
+        // The log position advances without marking the state as changed, so always save if there is a position.
         if (!changed && logPosition == null) {
             return;
         }

@@ -32,12 +32,12 @@ public record LoggedKanban(
         FinishedKey key,
         @Nullable LogEntry entry) {
 
-    /** Limits the links per kanban. Each must be signed, and a kanban may list 10,000 files. */
+    /** Limits the file links per kanban. Each link must be signed, and a kanban may list 10,000 files. */
     private static final int MAX_FILES = 100;
 
     /**
-     * Parses an output or a receipt, and ignores other entries. The sender comes from the exchange and routing key,
-     * which RabbitMQ has checked.
+     * Parses a log entry. Returns one item for an output, one for each handled kanban that a receipt lists, and none
+     * for other entries. The sender is taken from the exchange and routing key, which RabbitMQ has checked.
      */
     public static List<LoggedKanban> of(LogEntry entry) {
         Optional<FinishedKey> key = FinishedKey.read(entry.routingKey());

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the initial data for a browser that connects or reconnects to a user's web page: the latest kanban of each
- * microservice that a page subscribes to, and the latest value of each shown field. A position is the serial number
- * that {@link RecentItems} gives each kanban. Not thread-safe.
+ * Holds the data that a browser receives first when it connects to a user-defined web page: the latest kanban of each
+ * subscribed microservice, and the latest value of each shown field. A position is the serial number that
+ * {@link RecentItems} gives each kanban. Not thread-safe.
  */
 public final class PageMemory {
 
@@ -33,8 +33,8 @@ public final class PageMemory {
     /**
      * The saved state.
      *
-     * @param read the last log entry that the state includes
-     * @param hole the position at which a kanban was last dropped
+     * @param read the log position of the last entry that the state includes
+     * @param hole the gap position, at which a kanban was last dropped
      * @param things the values of tiles and rows; null if an earlier release wrote the file
      */
     record Stored(
@@ -89,7 +89,8 @@ public final class PageMemory {
     }
 
     /**
-     * Drops all latest kanban after log entries were skipped. Field values stay, because they are shown with their age.
+     * Drops the latest kanban of all microservices, after log entries were skipped. Field values stay, because pages
+     * show each value with its age.
      */
     void dropAll(long position) {
         kanban.clear();

@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The kanban that a screen's {@code picture} entry displays. */
+/** The kanban that a {@code picture} entry of a dashboard displays: an image file, with metadata for its caption. */
 public final class PictureKanban {
 
     private static final Pattern PICTURE = Pattern.compile("(?is).*\\.(jpe?g|png|gif|webp|avif|bmp)");

@@ -51,6 +51,7 @@ public final class RecentItems<T> {
         return position;
     }
 
+    /** Returns the items after a position. If there is a gap, returns all items in the buffer. */
     public Since<T> since(long last) {
         long behind = position - last;
         boolean gap = behind < 0 || behind > items.size();

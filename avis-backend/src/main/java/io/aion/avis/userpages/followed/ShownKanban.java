@@ -29,8 +29,8 @@ public record ShownKanban(String service, String json, long finished) {
     }
 
     /**
-     * Returns the JSON members {@code age} and {@code kanban}. An age is sent instead of a time, because the browser's
-     * clock may be wrong.
+     * Returns the members {@code age} and {@code kanban} for a JSON object, without the braces. An age is sent instead
+     * of a time, because the browser's clock may be wrong.
      */
     public String jsonMembers(Clock clock) {
         return "\"age\":" + Math.max(0, clock.millis() - finished) + ",\"kanban\":" + json;
@@ -38,6 +38,7 @@ public record ShownKanban(String service, String json, long finished) {
 
     /** Renews the file links of an old kanban. Links expire, and a microservice's latest kanban may be days old. */
     ShownKanban withFreshLinks(DataLinks links, Clock clock) {
+        // Keep the links if the kanban is less than an hour old or has no files.
         if (clock.millis() - finished < Duration.ofHours(1).toMillis() || json.endsWith("\"files\":[]}")) {
             return this;
         }

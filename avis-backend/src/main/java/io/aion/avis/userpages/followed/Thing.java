@@ -18,6 +18,7 @@ public record Thing(String name, String json) {
         if (!value.isValueNode() || value.isNull()) {
             return Optional.empty();
         }
+        // Strip a zero fraction, so that 7.0 and 7 are the same item.
         String name = value.isNumber() ? value.asString().replaceFirst("\\.0+$", "") : value.asString();
         return name.isEmpty() || name.length() > MAX_NAME
                 ? Optional.empty()

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * A kanban field that a dashboard shows once for each {@link Thing}: the item, such as a machine, that a tile or row
  * represents.
  *
- * <p>A {@link ShowItem.Repeat} lists the entries of every tile or row. A {@code value} entry shows a field's latest
- * value, a {@code curve} also its history, and {@code tags} lists all of a machine's variables.
+ * <p>A {@link ShowItem.Repeat} defines the entries that each tile or row shows. A {@code value} entry shows a field's
+ * latest value, a {@code curve} also its history, and {@code tags} lists all of a machine's variables.
  *
  * @param by the field of the same kanban that identifies the thing
  */
@@ -28,8 +28,8 @@ public record ThingField(FieldPath field, String by) {
     }
 
     /**
-     * Returns the {@code by} field itself. Every kanban about a thing has it, so its last update tells when the thing
-     * last sent.
+     * Returns the field that holds a thing's name, which is the {@code by} field itself. Every kanban about a thing has
+     * this field, so its last update tells when the thing last sent a kanban.
      */
     public static ThingField name(String service, String by) {
         return new ThingField(new FieldPath(service, by), by);

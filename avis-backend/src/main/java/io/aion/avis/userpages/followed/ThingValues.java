@@ -21,15 +21,15 @@ import java.util.stream.Collectors;
  */
 public final class ThingValues {
 
-    /** The limit per field. A browser receives all things with each update. */
+    /** The maximum number of things per field. It is limited because a browser receives all things with each update. */
     public static final int MAX_THINGS = 500;
 
-    /** At the limit, a new thing replaces one that has been silent this long, such as a finished order. */
+    /** At the limit, a new thing replaces a thing that has been silent this long, such as a finished order. */
     private static final Duration REPLACED_AFTER = Duration.ofHours(1);
 
     /**
-     * The entries of each field, by thing name in order of arrival. Only the first things get a chart (see
-     * {@link #curves}), so a new thing never takes the chart of an older one.
+     * The entries of each field, by thing name in order of arrival. Only the earliest things get a chart (see
+     * {@link #curves}). This order thus keeps a new thing from taking the chart of an older thing.
      */
     private final Map<ThingField, Map<String, Entry>> byField = new HashMap<>();
 
@@ -60,6 +60,7 @@ public final class ThingValues {
     boolean add(ThingField field, Thing thing, FieldValue.Found found, long at, long now) {
         Map<String, Entry> entries = entries(field);
         Entry before = entries.get(thing.name());
+        // A new thing needs a free slot. A known thing takes the value only if the value is not outdated.
         if (before == null ? !freeSlot(entries, now) : !before.value().isReplacedBy(at, now)) {
             return false;
         }
@@ -78,8 +79,8 @@ public final class ThingValues {
     }
 
     /**
-     * Returns the values whose history is recorded for a chart. Each field gets an equal share of the maximum number of
-     * charts, for its earliest things.
+     * Returns the keys of the charts to record. Each field gets an equal share of the maximum number of charts, and
+     * uses it for its earliest things.
      */
     Set<FieldPath> curves(Set<ThingField> fields) {
         return fields.stream()
@@ -94,8 +95,8 @@ public final class ThingValues {
     }
 
     /**
-     * Erases the values that match a request to erase personal data. Each is tested as a kanban that contains the value
-     * and its thing's name.
+     * Erases the values that match a request to erase personal data. Each value is tested as a kanban that consists of
+     * the value and its thing's name.
      */
     void erase(Predicate<ShownKanban> erased) {
         byField.forEach((field, entries) -> entries.values().removeIf(entry -> {

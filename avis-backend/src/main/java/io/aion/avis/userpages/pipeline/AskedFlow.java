@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the reply to a kanban (message) that a user's web page has sent, or detects that there is none. It follows the
- * flow, which is that kanban and all kanban derived from it, in the kanban log.
+ * Finds the reply to a kanban (message) that a user-defined web page has sent, or detects that there is none. The
+ * tracker follows the flow in the kanban log. A flow is the sent kanban and all kanban derived from it.
  *
- * <p>Each kanban is expected to be handled by its receivers. Once all have done so without a reply, none can come. The
- * flow's kanban may be seen in any order. Not thread-safe.
+ * <p>The tracker expects each kanban to be handled by its receivers. Once all of them have done so without a reply, no
+ * reply can come. The flow's kanban may arrive in any order. Not thread-safe.
  */
 public final class AskedFlow {
 
@@ -24,12 +24,16 @@ public final class AskedFlow {
     private final String from;
     private final Set<Step> expected = new HashSet<>();
     private final Set<Step> handled = new HashSet<>();
+    /** Whether the lack of a reply can no longer be detected, because the flow is too long or has left this device. */
     private boolean untrackable;
     private boolean firstStepOnly;
 
     /**
-     * Starts tracking the kanban {@code id}, which was sent to instance {@code number} of {@code service}. {@code from}
-     * is the microservice that must reply, or empty for any.
+     * Starts tracking a flow.
+     *
+     * @param id the id of the sent kanban, which is also the flow's id
+     * @param service the microservice to which the kanban was sent
+     * @param from the microservice that must reply, or empty for any
      */
     public AskedFlow(String id, String service, int number, String from) {
         this.id = id;
@@ -49,6 +53,7 @@ public final class AskedFlow {
 
     /** The state of the flow after another of its kanban. */
     enum Outcome {
+        /** A reply may still come. */
         GOES_ON,
         /** This kanban is the reply. */
         ANSWER,
@@ -63,7 +68,7 @@ public final class AskedFlow {
     /**
      * Processes a log record of this flow. It is a microservice's output or, if {@code entry()} is null, a note that
      * the microservice handled a kanban without output. An output without a next microservice is the reply, if its
-     * sender matches {@code from}. The receivers of any other output become expected steps.
+     * sender matches {@link #from}. The receivers of any other output become expected steps.
      */
     Outcome onKanban(LoggedKanban kanban, InstanceRoutes routes) {
         FinishedKey key = kanban.key();
@@ -82,7 +87,7 @@ public final class AskedFlow {
         if (untrackable) {
             return Outcome.GOES_ON;
         }
-        // The record proves that its sender has handled the inputs (parents) that it names.
+        // A record names its inputs as parents, which proves that its sender has handled them.
         kanban.trail().parents().forEach(parent -> handled.add(new Step(parent, kanban.service(), key.number())));
         return handled.containsAll(expected) ? Outcome.NO_ANSWER : Outcome.GOES_ON;
     }

@@ -14,7 +14,8 @@ public final class ChangeSignal {
     }
 
     /**
-     * Waits until the signal is raised after the call that returned {@code seen}. Returns the value to pass next time.
+     * Waits until the signal count differs from {@code seen}, or the timeout expires. Returns the current count, which
+     * the caller passes to its next call.
      */
     public synchronized long await(long seen, Duration timeout) throws InterruptedException {
         Monitors.await(this, timeout, () -> count != seen);

@@ -9,7 +9,8 @@ import java.util.function.Function;
 
 /**
  * Holds the pending requests of a user's web page, and the latest replies. Each request starts a flow: a kanban
- * (message) and all kanban derived from it. At the limits, the oldest are evicted. Not thread-safe.
+ * (message) and all kanban derived from it. At the limits, the oldest requests and replies are evicted. Not
+ * thread-safe.
  */
 public final class FlowAnswers {
 
@@ -40,7 +41,7 @@ public final class FlowAnswers {
         }
     }
 
-    /** Returns whether this kanban has ended one of the flows. */
+    /** Passes a logged kanban to its flow's tracker, and returns whether the flow has ended. */
     boolean onKanban(LoggedKanban kanban, InstanceRoutes routes) {
         AskedFlow flow = pending.get(kanban.trail().flow());
         if (flow == null) {

@@ -35,16 +35,19 @@ import org.jspecify.annotations.Nullable;
 public final class KanbanFeed implements AutoCloseable {
 
     /**
-     * The settings of the feed's own consumer. It delays socket reads by 5 ms to gather entries, but does not wait for
-     * a batch to fill. The shared consumer batches entries for up to 25 ms, which would delay replies.
+     * The settings of the feed's own log reader. It delays socket reads by 5 ms to gather entries, but does not wait
+     * for a batch to fill. The shared reader batches entries for up to 25 ms, which would delay replies.
      */
     private static final LogReaderSettings SETTINGS = new LogReaderSettings(
             Names.LOG,
+            // The prefetch count, and the read delay.
             256,
             Duration.ofMillis(5),
+            // The limits of a batch: entries, bytes and waiting time.
             256,
             1 << 20,
             Duration.ZERO,
+            // The timeout for the first entry, and the first and the longest retry delay.
             Duration.ofSeconds(20),
             Duration.ofMillis(100),
             Duration.ofSeconds(2));
@@ -71,9 +74,13 @@ public final class KanbanFeed implements AutoCloseable {
     private final ChangeSignal changes;
     private final DataLinks links;
     private final Clock clock;
-    /** The recent kanban, because a flow may end before its sender has received the flow's id. */
+    /**
+     * The recent kanban. A fast flow may end before its sender has received the flow's id and calls {@link #expect}.
+     */
     private final RecentItems<LoggedKanban> recent = new RecentItems<>(MAX_KANBAN, MAX_BYTES, LoggedKanban::bytes, 0);
-    /** Separate for each page, so that a page can neither read nor evict another page's replies. */
+    /**
+     * The replies by page name. They are separate, so that a page can neither read nor evict another page's replies.
+     */
     private final Map<String, FlowAnswers> answers = new HashMap<>();
 
     private @Nullable LogReader reader;
@@ -144,7 +151,7 @@ public final class KanbanFeed implements AutoCloseable {
     /** Waits up to five seconds for the feed to catch up, so that no reply can be missed. Returns whether it has. */
     public boolean awaitReading() throws InterruptedException {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        // `seen` counts the change signals so far. With -1, the first wait returns at once.
+        // With a count of -1, the first wait for a change signal returns at once.
         for (long seen = -1; !use(); seen = changes.await(seen, Duration.ofNanos(deadline - System.nanoTime()))) {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
@@ -186,7 +193,10 @@ public final class KanbanFeed implements AutoCloseable {
         followed.save();
     }
 
-    /** Stops the reader if no browser has used it recently or, with {@code closing}, for good. */
+    /**
+     * Stops the reader if no browser has used it recently. If {@code closing} is set, stops it in any case and
+     * permanently.
+     */
     private void stopReader(boolean closing) {
         LogFollower ending;
         synchronized (this) {
@@ -241,8 +251,8 @@ public final class KanbanFeed implements AutoCloseable {
     private final class FeedHandler implements LogHandler {
 
         /**
-         * Where to start if there is no position yet. Once the log has been opened, "now" is replaced by a fixed time,
-         * so that a reconnect does not skip the kanban that RabbitMQ accepted meanwhile.
+         * Where to start reading if there is no saved position. Once the log has been opened, "now" is replaced by a
+         * fixed time. A reconnect then does not skip the kanban that RabbitMQ accepted meanwhile.
          */
         private Start first;
         /** Whether the backlog from before the start has been read. */

@@ -13,11 +13,11 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * The dependencies that users' pages have on the rest of AION.
+ * The parts of AION that user-defined web pages need.
  *
  * @param servicesDir {@code AION_SERVICES_DIR}, which contains the pages' folders
  * @param allowedHosts {@code aion.api.allowed-hosts}
- * @param built the files of avis-frontend, which include the generated screens
+ * @param built the files of avis-frontend, which include the dashboards ("screens") that AION generates
  */
 public record PageDependencies(
         AionHome home,

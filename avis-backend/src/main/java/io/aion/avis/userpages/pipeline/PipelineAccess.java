@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * The shared components through which the web pages that users define in {@code services.yml} reach the microservices
- * and their data. It exists only while that file has pages.
+ * The shared components through which user-defined web pages reach the microservices and their data. They exist only
+ * while {@code services.yml} defines pages.
  *
  * @param changes wakes the pages' WebSocket threads when there is new data
  * @param calls calls AION's other services
  * @param series the time series for charts
  * @param followed the recent kanban and field values that pages display
  * @param feed fills {@code followed} from the kanban log
- * @param topics caches the stored values of each topic that a browser follows
+ * @param topics caches the stored values of each topic that a browser subscribes to
  * @param plant polls the plant's alarms and the device's health alerts
  */
 public record PipelineAccess(

@@ -10,14 +10,18 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An alarm as status-kanban lists it.
+ * An alarm as the status-kanban service lists it. The component names are those of its JSON.
  *
+ * @param service the alarm rule
+ * @param number the rule's instance number
  * @param state {@code raised}, {@code cleared} but not yet acknowledged, or {@code shelved}
- * @param since the time at which it was raised, in ISO 8601
- * @param by the fields that distinguish it from the other alarms of its rule
- * @param sender the microservice whose kanban raised it
- * @param value the value that raised it
- * @param measured the value's time in epoch milliseconds, if it comes from a machine's history
+ * @param since the time at which the alarm was raised, in ISO 8601
+ * @param by the fields that distinguish the alarm from the other alarms of its rule
+ * @param seen the acknowledgement, if any
+ * @param shelved the temporary suppression, if any
+ * @param sender the microservice whose kanban raised the alarm
+ * @param value the value that raised the alarm
+ * @param measured the value's time in epoch milliseconds, if the value comes from a machine's history
  */
 public record PlantAlarm(
         String service,

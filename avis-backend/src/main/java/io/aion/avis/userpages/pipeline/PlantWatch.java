@@ -26,15 +26,15 @@ import tools.jackson.databind.json.JsonMapper;
 public final class PlantWatch implements AutoCloseable {
 
     private static final Duration ALARM_INTERVAL = Duration.ofMillis(500);
-    /** The interval at which the device evaluates its health. */
+    /** The same interval at which the device evaluates its health. */
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(2);
     /** Polling stops after this long without use. An open screen calls {@link #use} at least with each heartbeat. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
     /**
-     * The AION services that supply health data. While one of them has an alert, the other alerts may be stale,
-     * although kanban still flow. A screen's inputs and buttons then stay enabled, and report whether each write
-     * arrived.
+     * The AION services that supply health data. While one of them has an alert itself, the alerts about microservices
+     * may be outdated. Kanban still flow in that case, so those alerts do not disable a screen's inputs and buttons.
+     * Each control still reports whether its write arrived.
      */
     private static final Set<String> HEALTH_SOURCES = Set.of("service-broker", "send-anything");
 
@@ -46,7 +46,9 @@ public final class PlantWatch implements AutoCloseable {
     private long lastUsed;
     private volatile Optional<List<PlantAlarm>> alarms = Optional.empty();
     private volatile List<DeviceTrouble> troubles = List.of();
-    /** The reason for each alarm rule that currently can't evaluate its readings, by rule name. */
+    /**
+     * The reason for each alarm rule that is "blind", by rule name. A blind rule currently can't evaluate its readings.
+     */
     private volatile Map<String, String> blind = Map.of();
 
     private volatile List<JsonNode> coverage = List.of();
@@ -77,9 +79,9 @@ public final class PlantWatch implements AutoCloseable {
     }
 
     /**
-     * Returns whether an alert disables the inputs and buttons that send to a microservice. Only instance 1 counts,
-     * because they send to that instance. If a connector has a list of {@code machines}, an outage does not count,
-     * because the other machines may still be reachable.
+     * Returns whether an alert disables the inputs and buttons that send to a microservice. Only alerts about instance
+     * 1 count, because controls send to that instance. If a connector has a list of {@code machines}, an outage does
+     * not count, because the other machines may still be reachable.
      */
     static boolean locksControls(DeviceTrouble trouble, ServicesFile file) {
         boolean multiple = file.microservice(trouble.subject())
@@ -106,7 +108,7 @@ public final class PlantWatch implements AutoCloseable {
     }
 
     /**
-     * Returns the reason of the first matching alert. Returns empty while alerts may be stale; see
+     * Returns the reason of the first matching alert. Returns empty while the alerts may be outdated; see
      * {@link #HEALTH_SOURCES}.
      */
     private Optional<String> reason(Predicate<DeviceTrouble> wanted) {
@@ -125,7 +127,7 @@ public final class PlantWatch implements AutoCloseable {
         }
     }
 
-    /** Returns whether a screen is still open. If not, discards the alarms and alerts, which would become stale. */
+    /** Returns whether a screen is still open. If not, discards the alarms and alerts, which would become outdated. */
     private synchronized boolean keepPolling() {
         if (System.nanoTime() - lastUsed >= LINGER.toNanos()) {
             thread = null;

@@ -12,8 +12,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the file in which earlier releases stored alarm acknowledgements. Rules store them now, but an alarm may stay
- * raised across the upgrade.
+ * Reads the file in which earlier releases stored alarm acknowledgements. Alarm rules store the acknowledgements now,
+ * but the file still applies to an alarm that has stayed raised since before the upgrade.
  */
 final class SeenAlarms {
 

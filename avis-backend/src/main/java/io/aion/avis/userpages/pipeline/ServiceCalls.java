@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Calls AION's other services on behalf of the web pages that users define in services.yml. If a service is unreachable
- * or responds with an error status, the call throws an {@link ErrorResponseException} for the browser. Only
- * {@link #file} returns an error status to its caller instead.
+ * or responds with an error status, the call throws an {@link ErrorResponseException} for the browser. The exception to
+ * this is {@link #file}, which returns a response with an error status to its caller.
  */
 public final class ServiceCalls {
 
@@ -105,17 +105,17 @@ public final class ServiceCalls {
         return get(STATUS, "/api/board/coverage");
     }
 
-    /** Returns the rules that currently can't evaluate their readings. */
+    /** Returns the "blind" rules, which currently can't evaluate their readings. */
     JsonNode ruleTrouble() throws InterruptedException {
         return get(STATUS, "/api/board/rules/trouble");
     }
 
-    /** Returns the limits and units of a machine's tags. */
+    /** Returns the limits and units of a machine's tags (its measured fields). */
     public JsonNode tagFacts(String service, String machine) throws InterruptedException {
         return get(STATUS, "/api/board/tags/" + service + query(Map.of("machine", machine)));
     }
 
-    /** Queries {@code /api/kanban/CALL}, where the call is {@code trend}, {@code tags} or {@code alarms}. */
+    /** Queries the kanban log at {@code /api/kanban/ENDPOINT}: {@code trend}, {@code tags} or {@code alarms}. */
     public ObjectNode queryLog(String call, Map<String, String> parameters) throws InterruptedException {
         return (ObjectNode) get("kanban-replicator", "/api/kanban/" + call + query(parameters));
     }

@@ -18,11 +18,10 @@ public final class TopicWatches implements AutoCloseable {
 
     /** The polling interval. Polling detects deletions, for which status-kanban sends no event. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-    /** The minimum interval between two reads of a topic. */
     private static final Duration PAUSE = Duration.ofMillis(50);
     /**
-     * A watch stops if {@link #current} is not called for this long. Each WebSocket calls it with every heartbeat,
-     * unless a slow browser blocks that socket.
+     * A watch stops if {@link #current} is not called for this long. Each WebSocket calls that method with every
+     * heartbeat, unless a slow browser blocks the socket.
      */
     private static final Duration LINGER = Duration.ofSeconds(30);
 
@@ -40,6 +39,7 @@ public final class TopicWatches implements AutoCloseable {
      * The last result of reading a topic. The same instance is kept until the content changes.
      *
      * @param entries the entries as JSON, or empty before the first read and after an error
+     * @param problem the error of the last read, or empty
      */
     public record Listing(String entries, String problem) {}
 
@@ -65,6 +65,7 @@ public final class TopicWatches implements AutoCloseable {
         closed = true;
     }
 
+    /** Returns whether the watch is still needed. If not, removes it. */
     private synchronized boolean keepWatching(Watch watch) {
         boolean needed = !closed && System.nanoTime() - watch.lastUsed < LINGER.toNanos();
         if (!needed) {
@@ -129,6 +130,7 @@ public final class TopicWatches implements AutoCloseable {
         private void listenOnce() throws InterruptedException {
             try (ServiceAnswer events = calls.events(topic)) {
                 byte[] ignored = new byte[8192];
+                // The content of an event does not matter: any data triggers a new read of the topic.
                 while (events.body().read(ignored) >= 0) {
                     stale.release();
                 }

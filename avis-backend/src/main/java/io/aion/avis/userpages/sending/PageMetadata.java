@@ -18,8 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Parses and validates the JSON that a page sends. A page supplies only metadata, so it can't refer to files or
- * devices.
+ * Parses and validates the JSON that a user-defined web page sends. A page supplies only a kanban's metadata, so it
+ * can't refer to files or devices.
  */
 public final class PageMetadata {
 
@@ -35,8 +35,8 @@ public final class PageMetadata {
     }
 
     /**
-     * Parses up to 1 MiB of alarm ids. One request can thus acknowledge an alarm flood, even if the browser then
-     * disconnects.
+     * Parses a list of alarm ids. The limit is 1 MiB, so that one request can acknowledge a whole alarm flood. Several
+     * requests could be cut short if the browser disconnects.
      */
     public static JsonNode parseIds(InputStream body) throws IOException {
         return read(body.readNBytes(1 << 20));
@@ -59,7 +59,8 @@ public final class PageMetadata {
     }
 
     /**
-     * Sets and returns the field {@code aionPage}, which identifies page and user. Overwrites any value from the page.
+     * Sets and returns the field {@code aionPage}, which identifies the page and the user. Overwrites any value that
+     * the page has sent.
      */
     public static ObjectNode addSender(ObjectNode metadata, UserPage page, String user) {
         return metadata.putObject(SENDER).put("name", page.name()).put("user", user);
@@ -69,7 +70,8 @@ public final class PageMetadata {
         if (!metadata.isObject()) {
             throw ProblemException.badRequest("the metadata must be an object, such as {\"name\": \"Kim\"}");
         }
-        // For example, "aion-payloads" could make a microservice read and delete other kanban's payloads.
+        // Names that start with "aion-" are reserved. For example, "aion-payloads" could make a microservice read and
+        // delete the payloads of other kanban.
         if (metadata.propertyNames().stream().anyMatch(name -> name.startsWith("aion-"))) {
             throw ProblemException.badRequest(
                     "names that begin with 'aion-' are AION's; a page may not have them in its metadata");

@@ -82,8 +82,8 @@ public final class PageSending {
                     "the kanban has " + length + " bytes; 'maxSize' of the page " + page.name() + " allows "
                             + page.maxSize());
         }
-        // `ask` names the microservice that must reply, or is empty to accept any. The page's script calls this option
-        // `from`.
+        // The parameter `ask` names the microservice that must reply, or is empty to accept a reply from any. In the
+        // page's JavaScript API, this option is called `from`.
         @Nullable String from = request.getParameter("ask");
         if (from != null) {
             if (!from.isEmpty() && pipeline.feed().file().microservice(from).isEmpty()) {
@@ -151,7 +151,7 @@ public final class PageSending {
             throw ProblemResponses.of(
                     HttpStatus.CONTENT_TOO_LARGE, "a kanban from a page may have " + MAX_FILES + " files");
         }
-        // The data-sweeper deletes old files in "received" when the disk is full.
+        // Use the folder "received", because the data-sweeper service deletes old files there when the disk is full.
         Path folder = data.resolve(service + "_" + number, "received", "page-" + UUID.randomUUID());
         boolean keep = false;
         try {
@@ -205,7 +205,8 @@ public final class PageSending {
     }
 
     /**
-     * Sanitizes an untrusted file name, keeping its extension. The result can't be a hidden file, a path or an option.
+     * Returns an unused path in the folder for an untrusted file name, and keeps its extension. The sanitized name
+     * can't denote a hidden file, another folder or a command-line option.
      */
     private static Path safePath(Path folder, String rawName) {
         String name = rawName.substring(Math.max(0, rawName.length() - MAX_NAME))

@@ -28,8 +28,8 @@ public final class PageStatics {
     private static final Pattern ID = Pattern.compile("[0-9]{1,18}-[0-9]{1,18}");
     private static final int WAIT_SECONDS = 5;
     /**
-     * The bytes to allow per entry for the id and the empty kanban fields, which the status-kanban service adds when it
-     * lists a topic.
+     * The estimated overhead of each entry. When the status-kanban service lists a topic, it adds an id and the empty
+     * kanban fields to each entry's metadata.
      */
     private static final int ENTRY_BYTES = 256;
 
@@ -63,8 +63,8 @@ public final class PageStatics {
             throws IOException, InterruptedException {
         checkWrites(topic);
         JsonNode metadata = PageMetadata.parse(body);
-        // Add the sender only if the page asks for it, because other pages can read the topic and should not learn user
-        // names.
+        // Add the sender only if the page has included the sender field. Other pages can read the topic, and should not
+        // learn user names by default.
         if (metadata instanceof ObjectNode fields && fields.has(PageMetadata.SENDER)) {
             PageMetadata.addSender(fields, page, user);
         }

@@ -5,9 +5,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A kanban that a page has sent.
+ * A kanban that a user-defined web page has sent.
  *
- * @param subject its description for the audit log
+ * @param flow the id of the flow that the kanban starts
+ * @param subject the kanban's description for the audit log
  */
 public record SentKanban(String flow, String subject) {
 

@@ -47,6 +47,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
     Object write(PageStatics statics, String topic) throws IOException, InterruptedException {
         return audited("static", () -> {
             Object answer = statics.write(
+                    // PUT replaces the topic's entries, and POST adds to them.
                     topic, user, request.getInputStream(), request.getMethod().equals("PUT"));
             addAudit("static", requestLine(), AuditEntry.DONE);
             return answer;
@@ -89,7 +90,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
     }
 
     /**
-     * Removes a tile or row from a dashboard, such as that of a retired machine. Only an operator may do so: unlike
+     * Removes a tile or row from a dashboard, such as that of a retired machine. Only an operator may do so. Unlike
      * shelving, the removal does not expire, and alarm rules no longer report that the machine is silent.
      */
     Object forget(PageShow show, String index) throws IOException, InterruptedException {
@@ -106,7 +107,10 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
         });
     }
 
-    /** Runs a change, and audits a rejection, but not an I/O error. The change itself audits its success. */
+    /**
+     * Runs a change, and writes an audit entry if it fails with an HTTP error. An I/O error is not audited. The change
+     * itself audits its success.
+     */
     private Object audited(String action, Change change) throws IOException, InterruptedException {
         try {
             return change.apply();

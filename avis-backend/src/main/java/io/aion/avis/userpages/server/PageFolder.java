@@ -25,6 +25,7 @@ import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
 /** Serves the static files in a page's folder. Spring's handler provides media types, caching and ranges. */
 final class PageFolder extends ResourceHttpRequestHandler {
 
+    /** The request attribute that passes the resolved file to {@link #getResource}. */
     private static final String FILE = PageFolder.class.getName();
     /** Media types that are missing or outdated in Spring and Tomcat. */
     private static final Map<String, String> TYPES = Map.of(
@@ -91,7 +92,8 @@ final class PageFolder extends ResourceHttpRequestHandler {
     }
 
     /**
-     * Returns whether a browser navigates to a path that a client-side router may handle. A missing asset stays a 404.
+     * Returns whether a browser navigates to a path that a client-side router may handle. Such a path gets index.html.
+     * A missing asset, such as an image, stays a 404.
      */
     private static boolean isRoute(String path, HttpServletRequest request) {
         return String.valueOf(request.getHeader("Accept")).contains(MediaType.TEXT_HTML_VALUE)

@@ -51,7 +51,7 @@ public final class PageServer implements AutoCloseable {
     public PageServer(UserPage page, String pem, Optional<SslBundle> tls, PageServlet servlet) throws IOException {
         this.page = page;
         this.pem = pem;
-        // A Kubernetes NodePort reaches the pod through its own address, so listen on all interfaces there.
+        // A Kubernetes NodePort forwards to the pod's own IP address, so listen on all interfaces in that case.
         boolean behindNodePort = page.nodePort() != 0 && System.getenv("KUBERNETES_SERVICE_HOST") != null;
         InetAddress address = InetAddress.ofLiteral(behindNodePort ? "0.0.0.0" : page.listen());
         checkPort(address);
@@ -68,7 +68,8 @@ public final class PageServer implements AutoCloseable {
             connector.setProperty("connectionTimeout", "20000");
             // Close idle connections soon: each browser keeps up to six, and all count towards the limit.
             connector.setProperty("keepAliveTimeout", "5000");
-            // Drain rejected uploads, because a browser reads the error only after sending its whole body.
+            // Drain rejected uploads, up to 2 MiB beyond the page's limit, because a browser reads the error only after
+            // sending its whole body.
             connector.setProperty(
                     "maxSwallowSize", Long.toString(Math.min(page.maxSize() + (2 << 20), Integer.MAX_VALUE)));
         });

@@ -42,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 @SuppressWarnings("serial") // never serialized
 public final class PageServlet extends HttpServlet {
 
-    /** The maximum number of open tabs per page. Each takes about 100 KB. */
+    /** The maximum number of open browser tabs per page. Each takes about 100 KB. */
     static final int MAX_BROWSERS = 100;
 
     /** The entry point of generated screens among the files of avis-frontend. */
@@ -140,7 +140,10 @@ public final class PageServlet extends HttpServlet {
         }
     }
 
-    /** Rejects unknown host names. With a certificate this is unnecessary, because the browser verifies the name. */
+    /**
+     * Rejects unknown host names, to prevent DNS rebinding. A page with a certificate needs no such check, because the
+     * browser verifies the name.
+     */
     private void checkHost(String host) {
         if (page.certificate().isEmpty()
                 && !LOCAL_NAME.matcher(host).matches()
@@ -259,8 +262,8 @@ public final class PageServlet extends HttpServlet {
     }
 
     /**
-     * Relays a file. An image request can't send the session, so its link is signed, and the service broker verifies
-     * it.
+     * Relays a file from the service broker. An image request can't send the session id. The file's link is therefore
+     * signed, and the service broker verifies the signature.
      */
     private void relayFile(HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {

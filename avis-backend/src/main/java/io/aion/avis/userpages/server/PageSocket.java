@@ -38,8 +38,8 @@ import tools.jackson.databind.json.JsonMapper;
  * thread.
  *
  * <p>The browser shows a user's page, which is defined under {@code pages} in services.yml. It subscribes to data such
- * as a microservice's kanban, or the reply to a kanban that it has sent. Raising {@code pipeline.changes()} wakes the
- * sending thread. {@code browsers} limits the number of open sockets.
+ * as a microservice's kanban, or the reply to a kanban that it has sent. The signal {@code pipeline.changes()} wakes
+ * the sending thread.
  */
 final class PageSocket extends Endpoint {
 
@@ -55,6 +55,7 @@ final class PageSocket extends Endpoint {
     private final UserPage page;
     private final PageDependencies dependencies;
     private final PipelineAccess pipeline;
+    /** Limits the page's open sockets. Each socket holds one permit. */
     private final Semaphore browsers;
     private final Supplier<PageUpdates> newUpdates;
     private final CallRate messageRate;
@@ -175,8 +176,9 @@ final class PageSocket extends Endpoint {
     }
 
     /**
-     * Returns the pause that batches a fast microservice's kanban into one frame. It grows with the number of browsers,
-     * so that they do not take CPU time from the pipeline.
+     * Returns the delay that lets a fast microservice's kanban gather into one frame: 3 ms per open browser, but
+     * between 40 and 150 ms. It grows with the number of browsers, so that serving them takes little CPU time from the
+     * microservices.
      */
     private Duration batchDelay() {
         long open = PageServlet.MAX_BROWSERS - browsers.availablePermits();

@@ -60,7 +60,9 @@ final class PageUpdates implements AutoCloseable {
     private final Map<String, TopicWatches.Listing> sentTopics = new HashMap<>();
     private final Set<String> answered = new HashSet<>();
     private final StringBuilder frame = new StringBuilder();
-    /** The microservices of which the browser may have missed kanban, and has received none since. */
+    /**
+     * The microservices of which the browser may have missed a kanban. Each stays here until its next kanban is sent.
+     */
     private final Set<String> missed = new HashSet<>();
 
     private final Set<String> sentLatest = new HashSet<>();
@@ -91,8 +93,8 @@ final class PageUpdates implements AutoCloseable {
     }
 
     /**
-     * Sends all pending updates. Returns whether the caller may pause to batch: kanban were sent, and no reply is
-     * awaited.
+     * Sends all pending updates. Returns whether the caller may pause, so that further kanban can gather into one
+     * frame. It may if kanban were sent and the browser awaits no reply.
      */
     boolean send(JsonNode request, String user, Optional<Role> role, boolean heartbeat, Frames out)
             throws IOException, InterruptedException {
@@ -129,6 +131,7 @@ final class PageUpdates implements AutoCloseable {
                 .toString();
         if (heartbeat || !newState.equals(state)) {
             state = newState;
+            // Until kanban have been sent on this connection, echo the browser's own position.
             long signed = position == 0 ? request.path("position").asLong(0) : signed(position);
             add("{\"type\":\"state\",\"position\":" + signed + ",\"state\":" + state + "}", out);
         }
@@ -199,6 +202,8 @@ final class PageUpdates implements AutoCloseable {
         if (position == 0) {
             long given = request.path("position").asLong(0);
             position = given == 0 ? pipeline.followed().position() : Math.abs(given);
+            // A negative position means that the browser had a gap. The gap remains for each microservice without a
+            // latest kanban to send.
             services.stream()
                     .filter(service ->
                             given < 0 && pipeline.followed().newest(service).isEmpty())

@@ -88,7 +88,7 @@ final class SignInForm {
 
     void show(HttpServletRequest request, HttpServletResponse response, String problem) throws IOException {
         requireSignInPage();
-        // Use the browser's first supported language, as operator screens do.
+        // Use the browser's first supported language, as the generated dashboards do.
         String language = Collections.list(request.getLocales()).stream()
                 .map(Locale::getLanguage)
                 .filter(List.of("en", "ja")::contains)
@@ -113,7 +113,10 @@ final class SignInForm {
                         translate.apply("Sign in")));
     }
 
-    /** Translates by the longest key that the text starts with, which is the last in natural order. */
+    /**
+     * Translates by the longest key that the text starts with. All matching keys are prefixes of the text, so the
+     * longest sorts last.
+     */
     private static String inJapanese(String text) {
         return JAPANESE.keySet().stream()
                 .filter(text::startsWith)

@@ -79,26 +79,27 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                 found.path("now").asLong());
     }
 
-    /** Converts a logged event. Returns empty if it is about another thing than {@code wanted}. */
+    /** Converts a logged event. If {@code wanted} is not empty, returns empty for an event about another thing. */
     private Optional<Event> event(JsonNode logged, String wanted) {
         String rule = logged.path("rule").asString();
         JsonNode fields = logged.path("fields");
         JsonNode alarm = fields.path("alarm");
         String thing = name(fields.path(by(rule)));
-        // The alarm or the reading may name the machine's connector. Otherwise take it from a name such as
-        // "broker/press1".
+        // Find the machine's connector (the microservice that reads the machine). The alarm or the reading may name it.
+        // Otherwise it is the first part of a name such as "broker/press1".
         String sender = sender(
                 rule,
                 alarm.path("source").asString(fields.path("machine.source").asString(thing.replaceFirst("/.*", ""))));
-        // Both "broker/press1" and its unit "press1" select the machine. An alarm without a thing is always kept.
+        // A request may name the machine as "broker/press1" or just "press1". An alarm without a thing is always kept.
         if (!wanted.isEmpty() && !thing.isEmpty() && !wanted.equals(thing) && !wanted.equals(MachineId.unit(thing))) {
             return Optional.empty();
         }
         long since = Instant.parse(alarm.path("since").asString()).toEpochMilli();
         // The time of the reading if it comes from a machine's history, and otherwise 0.
         long measured = logged.path("measured").asLong();
-        // With a limits file, a rule has one alarm per thing, tag and level. With `by`, it has one per thing, and
-        // otherwise only one.
+        // The key distinguishes the alarms of one rule. With a limits file, a rule has one alarm per thing, tag and
+        // level. With the setting `by`, it has one alarm per thing. Otherwise it has a single alarm, whose key is
+        // empty.
         String by = hasLimitsFile(rule)
                 ? Stream.of(thing, name(fields.path("tag")), name(fields.path("level")))
                         .filter(one -> !one.isEmpty())
@@ -128,8 +129,8 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     }
 
     /**
-     * Returns the microservice that feeds the rule. If there are several, picks the machine's connector, or the
-     * microservice to which that connector sends. Returns an empty string unless exactly one matches.
+     * Returns the microservice that sends readings to the rule. If several do, only the machine's connector and the
+     * microservices that it sends to match. Returns an empty string unless exactly one matches.
      */
     private String sender(String rule, String connector) {
         List<String> all = senders(rule);

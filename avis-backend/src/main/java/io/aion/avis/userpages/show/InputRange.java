@@ -12,9 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The type and limits of an input field on a dashboard. If the input goes to a microservice that writes to a machine,
- * they come from that microservice's {@code write} setting. It maps each field to an address in the machine, which may
- * include a type and limits. Otherwise the input sends a number, unless its option {@code text} is set.
+ * The type and limits of an input field on a dashboard.
+ *
+ * <p>If the input goes to a microservice that writes to a machine, the type and limits come from that microservice's
+ * {@code write} setting. This setting maps each field to an address in the machine, and the address may include a type
+ * and limits. Otherwise the input sends a number, unless services.yml marks it as a text input.
  *
  * @param text whether the input sends a string
  * @param min the lower limit as written in the address; empty, like {@code max}, if there are no limits

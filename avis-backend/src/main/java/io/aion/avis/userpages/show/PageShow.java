@@ -25,7 +25,8 @@ public final class PageShow {
 
     /**
      * How long the JSON of a page with tiles or rows is cached, so that hundreds of rows are serialized once for all
-     * browsers. It is shorter than the 500 ms at which {@code PlantWatch} triggers their updates.
+     * browsers. The time is shorter than the 500 ms interval at which {@code PlantWatch} wakes the browsers' threads,
+     * so each wake-up gets fresh data.
      */
     private static final Duration CACHE_TIME = Duration.ofMillis(250);
 
@@ -127,6 +128,7 @@ public final class PageShow {
         return pipeline.series().curve(path, span);
     }
 
+    /** Returns the entry at an index. Rejects the request if the browser has another revision of {@code show}. */
     private ShowItem entry(String index, JsonNode body) {
         if (!body.path("revision").asString("").equals(revision)) {
             throw ProblemException.badRequest(

@@ -21,15 +21,15 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lists, acknowledges and shelves (temporarily suppresses) the alarms that one page displays through its {@code show}
- * setting. That setting describes a dashboard, where a tile or table row stands for one "thing", such as a machine. It
- * also names the rules (built-in microservices) whose alarms appear.
+ * Lists, acknowledges and shelves (temporarily suppresses) the alarms that one page displays. The page's {@code show}
+ * setting describes a dashboard, and names the alarm rules (built-in microservices) whose alarms appear on it. A tile
+ * or table row of the dashboard stands for one "thing", such as a machine.
  */
 public final class ShowAlarms {
 
     /**
-     * The maximum number of listed alarms, applied separately to those with and without a tile or row. It is more than
-     * fit on a screen. A rule that raises an alarm per machine may have thousands.
+     * The maximum number of listed alarms, which is more than fit on a screen. Alarms with a tile or row and alarms
+     * without one are counted separately. A rule that raises an alarm per machine may have thousands.
      */
     private static final int MAX_LISTED = 50;
 
@@ -66,6 +66,7 @@ public final class ShowAlarms {
         try {
             pipeline.calls().alarmAction("seen", alarm.actionBody(user));
         } catch (ErrorResponseException e) {
+            // NOT_FOUND means that the alarm has ended meanwhile.
             if (e.getStatusCode() != HttpStatus.NOT_FOUND) {
                 throw e;
             }
@@ -128,15 +129,15 @@ public final class ShowAlarms {
         }
         show.put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
                 .put("unlisted", Math.max(0, others - MAX_LISTED));
-        // Omit the reasons, which may quote the output of microservices.
+        // Send only each alert's short text. Its detailed reason may quote the output of microservices.
         ArrayNode troubles = show.putArray("troubles");
         pipeline.plant().troubles().forEach(one -> troubles.add(one.text()));
         pipeline.plant().coverage().stream()
                 .filter(rule -> rules.contains(rule.path("service").asString()))
                 .map(JsonNode::deepCopy)
                 .forEach(show.putArray("coverage")::add);
-        // For a silent machine, the reason comes from its connector and may reveal the machine's address, so replace
-        // it.
+        // Replace the reason for a silent machine. That reason comes from the machine's connector, and may reveal the
+        // machine's address.
         show.path("coverage").findParents("cause").stream()
                 .filter(one -> one.path("cause").asString().equals("silent"))
                 .forEach(one -> ((ObjectNode) one).put("reason", "its readings have stopped"));

@@ -166,6 +166,7 @@ final class ShowControls {
         return flow;
     }
 
+    /** Sets a field in the metadata. A dotted path creates nested objects. */
     private void put(ObjectNode metadata, ShowItem.FieldPath field, Object value) {
         var service = pipeline.feed().file().microservice(field.service());
         // A machine's tag name is a single key, even if it contains dots.
@@ -180,15 +181,16 @@ final class ShowControls {
     }
 
     /**
-     * Waits for a write's outcome. The log shows only success, so the dead-letter queue is polled too, with backoff
-     * because that is expensive.
+     * Waits for a write's outcome. The kanban log shows only success, so this method also polls the dead-letter queue
+     * for a failure. Polling is expensive, so the delay between polls doubles each time.
      */
     private void awaitOutcome(Control control, String flow) {
         long start = System.nanoTime();
         long nextPoll = FIRST_POLL.toNanos();
         pipeline.feed().trackWaiter(true);
         try {
-            // Stop when a newer use of the control has replaced this write.
+            // Stop when a newer use of the control has replaced this write. With a signal count of -1, the first wait
+            // returns at once.
             for (long seen = -1;
                     lastWrite(control)
                             .filter(write -> write.flow().equals(flow))

@@ -21,8 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Serializes the current state of a page's {@code show} entries, which define its dashboard. A {@code Repeat} entry has
  * one tile or row for each "thing", such as a machine. The type {@code Show} in clients/web describes the format.
  *
- * <p>A value is marked {@code old} if its microservice is down or the next value is late. A single value is late after
- * a minute at most ({@link FieldValue#isStale}). A thing's value has no such cap ({@link FieldValue#isOverdue}).
+ * <p>A value is marked {@code old} if its microservice is down or the next value is late. A value outside tiles and
+ * rows is late after a minute at most ({@link FieldValue#isStale}). A value within a tile or row has no such cap
+ * ({@link FieldValue#isOverdue}).
  */
 final class ShowJson {
 
@@ -68,8 +69,8 @@ final class ShowJson {
     }
 
     /**
-     * Returns the entries in the browser's index order. Lookups and pictures ("panels") come last. They have a separate
-     * JSON list, because users' existing scripts do not expect them in {@code items}.
+     * Returns the entries in the order of the indexes that browsers use. Lookups and pictures ("panels") come last.
+     * Panels have a separate JSON list, because users' existing scripts do not expect them in the list {@code items}.
      */
     static List<ShowItem> indexed(UserPage page) {
         return items(page.show()).stream()
@@ -78,8 +79,8 @@ final class ShowJson {
     }
 
     /**
-     * Returns the entries other than {@code tags}, which list all fields of a machine. Those entries have their own
-     * JSON list, because users' existing scripts do not expect them in {@code items}.
+     * Omits the {@code tags} entries, which list all fields of a machine. They have a separate JSON list, because
+     * users' existing scripts do not expect them among the other entries.
      */
     static List<ShowItem> items(List<ShowItem> show) {
         return show.stream().filter(item -> !(item instanceof ShowItem.Tags)).toList();
@@ -160,8 +161,8 @@ final class ShowJson {
             }
         }
         for (ShowItem.Tags tags : ShowItem.ofType(ShowItem.Tags.class, repeat.show())) {
-            // Every kanban about a thing contains its name, so that field's time is the time of the thing's last
-            // kanban.
+            // Every kanban about a thing contains the thing's name. The name field's time is therefore the time of the
+            // thing's last kanban.
             things.value(thing, ThingField.name(tags.service(), repeat.by()).field())
                     .ifPresent(last -> json.withArray("tags")
                             .addObject()

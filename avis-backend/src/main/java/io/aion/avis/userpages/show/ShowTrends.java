@@ -24,11 +24,11 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Serves tags (a machine's measured fields) and their trends (logged histories) to a user-defined web page.
  *
- * <p>The page's {@code show} list in services.yml decides what it may read. It needs a {@code tags} entry for the
- * microservice. A {@code curve} entry is not enough, because a trend also reveals limits, individual machines and older
- * values.
+ * <p>A page may read them only if its {@code show} list in services.yml has a {@code tags} entry for the microservice.
+ * A {@code curve} entry is not enough, because a trend also reveals limits, individual machines and older values.
  *
- * <p>The request parameters select a machine: its field {@code by} has the value {@code thing}.
+ * <p>Two request parameters select a machine: {@code by} names a field, and {@code thing} is the machine's value in
+ * that field.
  */
 public final class ShowTrends {
 
@@ -56,8 +56,8 @@ public final class ShowTrends {
         Stream.of("field", "from", "to", "exact", "step").forEach(name -> query.put(name, parameter.apply(name)));
         // `hold` is how long a source that sends only changes may be silent, in milliseconds.
         query.put("hold", facts.path("hold").asString());
-        // `rules` requests those rules' alarm events with the trend. A caller that sets `step` fetches the trend in
-        // parts, and gets the events from the alarm history instead.
+        // The query parameter `rules` adds the alarm events of these rules to the trend. A caller that sets `step`
+        // fetches the trend in parts, and gets the events from the alarm history instead.
         if (parameter.apply("step").isEmpty()) {
             query.put(
                     "rules",
@@ -128,8 +128,8 @@ public final class ShowTrends {
     }
 
     /**
-     * Checks the permission and builds the query. An arbitrary {@code by} would let a browser probe the values of any
-     * field.
+     * Checks that the page may read the field, and builds the query. {@code by} must be a field that the page's rules,
+     * tiles or rows use. Any other field would let a browser probe that field's values.
      */
     private Map<String, String> query(String service, UnaryOperator<String> parameter) {
         String by = parameter.apply("by");
@@ -150,8 +150,8 @@ public final class ShowTrends {
     /** Fetches the limits and units of the requested machine's tags. */
     private JsonNode facts(String service, UnaryOperator<String> parameter) throws InterruptedException {
         String thing = parameter.apply("thing");
-        // A machine is identified as "ovens/left" if it is one unit of the connector "ovens", and as "ovens" if no
-        // machine is selected.
+        // Build the machine's id. It is "ovens/left" for the unit "left" of the connector "ovens", and just "ovens" if
+        // no machine is selected.
         String machine = parameter.apply("by").equals("machine.unit") ? service + "/" + thing : thing;
         return pipeline.calls().tagFacts(service, thing.isEmpty() ? service : machine);
     }

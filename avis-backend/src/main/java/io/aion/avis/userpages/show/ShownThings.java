@@ -35,7 +35,11 @@ public final class ShownThings {
     private final Map<ShowItem.FieldPath, Map<String, ThingValues.Entry>> values = new HashMap<>();
     private final Map<String, List<PlantAlarm>> alarms = new HashMap<>();
 
-    /** Takes the snapshot. {@code all} holds the alarms of any rules, most urgent first. */
+    /**
+     * Takes the snapshot.
+     *
+     * @param all the current alarms, most urgent first; those of rules that the entry does not list are ignored
+     */
     public ShownThings(ShowItem.Repeat repeat, PipelineAccess pipeline, List<PlantAlarm> all) {
         this.repeat = repeat;
         this.pipeline = pipeline;
@@ -72,7 +76,8 @@ public final class ShownThings {
     }
 
     /**
-     * Removes a thing's values, and its state in the entry's alarm rules, which would otherwise report it as silent.
+     * Removes a thing's values. Also removes the thing from the entry's alarm rules, which would otherwise report it as
+     * silent.
      */
     public void forget(Thing thing, String user) throws InterruptedException {
         ObjectNode body = JsonMapper.shared()
@@ -120,8 +125,9 @@ public final class ShownThings {
     }
 
     /**
-     * Assigns an alarm to its thing. An unknown thing is added only if the alarm's rule identifies things by the same
-     * field as this entry. With another field, such as {@code mqtt.levels.fridge}, the thing must already be known.
+     * Assigns an alarm to its thing. If the thing has no values yet, adds it, but only if the alarm's rule identifies
+     * things by the same field as this entry. For example, an entry with the field {@code fridge} adds no thing for an
+     * alarm that is keyed by {@code mqtt.levels.fridge}.
      */
     private void add(PlantAlarm alarm) {
         if (ownerOf(alarm.by(), things.keySet()).isEmpty()) {
@@ -133,8 +139,8 @@ public final class ShownThings {
     }
 
     /**
-     * Returns the known thing that an alarm's {@code by} values name. A rule may prefix a machine with its source, as in
-     * {@code broker/press1}, where the screen knows only {@code press1}.
+     * Returns the known thing that the first of an alarm's {@code by} values names. A rule may prefix a machine's name
+     * with its connector, as in {@code broker/press1}. That name also matches the thing {@code press1}.
      */
     static Optional<String> ownerOf(JsonNode by, Set<String> known) {
         return by.valueStream()
