@@ -52,6 +52,7 @@ final class BarePair implements Pair {
         out = sending.createChannel();
         in = receiving.createChannel();
         out.exchangeDeclare(exchange, "topic", true);
+        // Durable, not exclusive, and not deleted automatically.
         out.queueDeclare(queue, true, false, false, Map.of("x-queue-type", type, "x-single-active-consumer", true));
         out.queueBind(queue, exchange, "default.1");
         if (log) {
@@ -61,6 +62,7 @@ final class BarePair implements Pair {
             out.queueBind(stream, exchange, "#");
         }
         out.confirmSelect();
+        // A negative confirm frees its permit just like a positive one.
         out.addConfirmListener(this::confirmed, this::confirmed);
     }
 
@@ -100,6 +102,7 @@ final class BarePair implements Pair {
         ByteBuffer.wrap(body).putLong(tag);
         inFlight.acquire();
         outstanding.add(out.getNextPublishSeqNo());
+        // `true` publishes the message as mandatory.
         out.basicPublish(exchange, "default.1", true, PERSISTENT, body);
     }
 

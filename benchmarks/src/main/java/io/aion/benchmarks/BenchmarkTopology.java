@@ -17,6 +17,7 @@ record BenchmarkTopology(Connection connection, String name, Pair pair) implemen
             String exchange = "own." + name;
             channel.exchangeDeclare(exchange, "topic", true);
             channel.exchangeDeclare(exchange + ".done", "fanout", true);
+            // All queues are durable, not exclusive, and not deleted automatically.
             channel.queueDeclare(
                     exchange + ".queue",
                     true,

@@ -33,7 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record BenchmarkVirtualHost(URI management, String name, BrokerAddress broker) implements AutoCloseable {
 
-    /** The same limits as service-broker's defaults. */
+    /**
+     * The same limits as service-broker's defaults: the bytes per queue, of the dead letters and of the log, and the
+     * log's maximum age.
+     */
     private static final TopologyLimits LIMITS = new TopologyLimits(64 << 20, 64 << 20, 1 << 30, Duration.ofDays(7));
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -97,6 +97,7 @@ public final class Benchmarks {
         try (Pair aion = AionPair.between(broker, "bench-a", "bench-b", IN_FLIGHT);
                 Pair grpc = new GrpcPair("bench-c", "bench-d", IN_FLIGHT);
                 Pair bare = new BarePair(factory(), "hop", IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
+            // Rounds of 1,000 messages of 256 bytes, at 100 messages per second.
             compareHops(100, 1_000, 256, aion, grpc, bare);
         }
     }
@@ -110,6 +111,7 @@ public final class Benchmarks {
             hops.add(hop);
         }
         List<List<Histogram>> results = new ArrayList<>();
+        // Negative rounds are the warm-up.
         for (int round = -WARM_UP; round < ROUNDS; round++) {
             System.err.printf("hop: round %d of %d%s ...%n", round + 1, ROUNDS, round < 0 ? " (warm-up)" : "");
             List<Histogram> times = new ArrayList<>();
@@ -186,6 +188,7 @@ public final class Benchmarks {
         RateRun second = new RateRun();
         first.attach(aion);
         second.attach(bare);
+        // Warm up both pairs.
         first.perSecond(aion, count, bytes);
         second.perSecond(bare, count, bytes);
         Figures a = new Figures();

@@ -10,14 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One of the three processes A > B > C of {@code benchmarks/cycles chain}. A sends one kanban per cycle (a fixed
- * interval). For each kanban, B and C print the hop number and the microseconds since the sender's timestamp.
+ * One of the three processes of {@code benchmarks/cycles chain}. A sends one kanban per cycle (a fixed interval) to B,
+ * and B forwards each to C. For each kanban, B and C print the hop number (1 or 2) and the microseconds since the
+ * sender's timestamp.
  */
 final class ChainLink {
 
     /**
-     * Pads a kanban to about 400 bytes, the size of a message in the baseline, which runs the same chain without AION's
-     * client.
+     * Pads a kanban to about 400 bytes, so that it is as large as a message in the baseline. The baseline runs the same
+     * chain without AION's client.
      */
     private static final String PADDING = "x".repeat(220);
 
@@ -42,7 +43,7 @@ final class ChainLink {
         long cycle = client.environment().cycle().toNanos();
         long due = System.nanoTime();
         for (int i = 0; i < count; i++) {
-            // Skip missed cycles, as aionctl's project template "cycle" does.
+            // Skip missed cycles instead of catching up, as aionctl's project template "cycle" does.
             due = Math.max(due + cycle, System.nanoTime());
             while (System.nanoTime() < due) {
                 LockSupport.parkNanos(due - System.nanoTime());

@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends kanban at a fixed interval, the cycle, for {@code benchmarks/cycles}. Prints the number and the latency in
- * microseconds of each hop, which is one delivery to a handler. The first hop is measured from the kanban's due time,
- * so a sender that falls behind counts as latency.
+ * Sends kanban at a fixed interval, the cycle, for {@code benchmarks/cycles}. A hop is one delivery to a handler. For
+ * each hop, prints its position in the chain and its latency in microseconds. The first hop is measured from the
+ * kanban's due time, so any delay of the sender counts as latency.
  */
 final class Cycles {
 

@@ -66,6 +66,7 @@ final class DeviceKanban {
         }
     }
 
+    /** Returns the tracing data for the first kanban of a flow, from instance 1 of the microservice "sensor". */
     private static Trail trail() {
         String id = KanbanId.first(CLOCK);
         return new Trail(id, id, List.of(), "sensor", 1, 0, 0, 0, "");
@@ -106,6 +107,7 @@ final class DeviceKanban {
         }
     }
 
+    /** Prints the counts, and returns whether all expected kanban have arrived. */
     private synchronized boolean report(KanbanReader reader, int expected) {
         System.out.printf(
                 "%d %d %d %d%n",

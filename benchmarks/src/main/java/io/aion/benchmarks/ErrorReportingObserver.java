@@ -7,8 +7,8 @@ import io.grpc.stub.StreamObserver;
 import java.util.function.Predicate;
 
 /**
- * A gRPC response observer that prints errors to standard error. The benchmark round then fails by itself, because it
- * misses a kanban.
+ * A gRPC response observer that prints errors to standard error. It throws nothing: a failed call loses a kanban, and
+ * the benchmark round then times out.
  */
 class ErrorReportingObserver<T> implements StreamObserver<T> {
 

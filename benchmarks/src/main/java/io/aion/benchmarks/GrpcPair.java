@@ -28,6 +28,7 @@ final class GrpcPair implements Pair {
     private final String from;
     private final String to;
     private final int limit;
+    /** Each unanswered request holds one permit. */
     private final Semaphore inFlight;
     private final ManagedChannel sending = channel();
     private final ManagedChannel receiving = channel();

@@ -12,7 +12,10 @@ final class Hop {
     private static final long MAX_NANOS = Duration.ofSeconds(60).toNanos();
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** A ring buffer of send times, indexed by the serial number ({@code tag}) that each message carries. */
+    /**
+     * A ring buffer of send times, indexed by the tag (serial number) that each message carries. Its length is a power
+     * of two, so a bit mask wraps the index.
+     */
     private final long[] sentAt = new long[1 << 20];
 
     private final AtomicLong received = new AtomicLong();

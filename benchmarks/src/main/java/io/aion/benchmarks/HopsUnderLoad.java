@@ -32,6 +32,7 @@ final class HopsUnderLoad {
         Map<String, Histogram> byPhase = new LinkedHashMap<>();
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String phase = input.readLine(); phase != null; ) {
+            // Each round lasts a quarter of a second.
             Histogram times = hop.round(pair, PER_SECOND / 4, PER_SECOND, BYTES);
             // Discard a round during which the phase has changed.
             if (input.ready()) {

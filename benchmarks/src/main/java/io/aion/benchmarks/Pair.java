@@ -2,13 +2,18 @@ package io.aion.benchmarks;
 
 import java.util.function.LongConsumer;
 
-/** A sender and a receiver connected through RabbitMQ, using either AION's client or the bare RabbitMQ client. */
+/**
+ * A sender and a receiver connected through RabbitMQ. They use AION's client, its gRPC API, or the bare RabbitMQ
+ * client.
+ */
 interface Pair extends AutoCloseable {
 
     /** Returns the name used in the result tables. */
     String name();
 
-    /** Starts receiving, and passes each message's tag to the consumer as soon as the handler is called. */
+    /**
+     * Starts receiving. Passes each message's tag, the serial number given to {@link #send}, to the handler on arrival.
+     */
     void receive(LongConsumer handler) throws Exception;
 
     /** Publishes a message of about {@code bytes} bytes. Blocks while too many messages are unconfirmed. */

@@ -21,13 +21,10 @@ final class PlantDay {
 
     private PlantDay() {}
 
-    /**
-     * Writes {@code seconds} seconds of data.
-     *
-     * @param begin the start time in epoch seconds
-     */
+    /** Writes {@code seconds} seconds of data. */
     static void write(String url, int begin, int seconds) {
         try (KanbanStore store = TraceBenchmark.open(url)) {
+            // Reading n comes from PLC n % 50, in second n / 50. The PLCs send one millisecond apart.
             for (int n = 0; n < 50 * seconds; n++) {
                 Instant time = Instant.ofEpochSecond(begin + n / 50).plusMillis(n % 50);
                 Trail trail = Trail.first(
@@ -36,7 +33,7 @@ final class PlantDay {
                 store.write(Stream.of("limits", "history")
                         .map(next -> PressDay.receipt(trail, next))
                         .toList());
-                // Every 10 s, as the kanban-replicator does.
+                // Flush after every 10 s of data, as the kanban-replicator does.
                 if (n % 500 == 499) {
                     store.flush();
                 }
@@ -49,13 +46,16 @@ final class PlantDay {
     }
 
     /**
-     * Builds one reading. As in the simulator, a tenth of the registers change, and the others are sent once a minute.
+     * Builds one reading of a PLC with 100 registers. As in the simulator, every tenth register changes. The others are
+     * sent only once a minute.
      */
     private static Map<String, Object> reading(int plc, int second, Instant time) {
         boolean partial = second % 60 > 0;
         Map<String, Object> tags = new LinkedHashMap<>();
         for (int register = 0; register < 100; register += partial ? 10 : 1) {
             long wave = register % 10 == 0 ? Math.round(60 * Math.sin(second / 8.0 + plc + register)) : 0;
+            // Each kind has 20 tags, such as "pressure7". A value is an arbitrary base from 30 to 50, plus a sine wave
+            // if it changes.
             tags.put(
                     KINDS.get(register / 20) + (register % 20 + 1),
                     (300 + (plc * 37 + register * 11) % 200 + wave) / 10.0);

@@ -32,11 +32,7 @@ final class PressDay {
 
     private PressDay() {}
 
-    /**
-     * Writes the given number of readings.
-     *
-     * @param begin the start time in epoch seconds
-     */
+    /** Writes the given number of readings. */
     static void write(String url, int begin, int readings) {
         try (KanbanStore store = TraceBenchmark.open(url)) {
             List<KanbanDocument> batch = new ArrayList<>();
@@ -69,7 +65,10 @@ final class PressDay {
         return document(handled, properties, Names.receiptKey(1), Receipt.write(List.of(handled)));
     }
 
-    /** Returns the tracing data of a service's output, which is sent 3 ms after its parent. */
+    /**
+     * Returns the tracing data of a service's output. The handler runs from 2 ms to 2.1 ms after the parent was sent,
+     * and the output is sent after 3 ms.
+     */
     private static Trail childTrail(Trail parent, String service) {
         String id = KanbanId.derived(parent.id(), service, 1, 0);
         long at = parent.sent();

@@ -48,11 +48,14 @@ final class Replication {
         // The same settings as the replicator's defaults.
         LogReaderSettings settings = new LogReaderSettings(
                 STREAM,
+                // The prefetch count, and the read delay.
                 64,
                 Duration.ofMillis(5),
+                // The limits of a batch: entries, bytes and waiting time.
                 500,
                 4 << 20,
                 Duration.ofMillis(50),
+                // The timeout for the first entry, and the first and the longest retry delay.
                 Duration.ofSeconds(2),
                 Duration.ofMillis(100),
                 Duration.ofSeconds(10));

@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Compares three rules, the processing steps built into AION, with three Java microservices in their place.
- * {@code benchmarks/rules} sets up both pipelines, called the sides "rules" and "java". They run in alternating rounds.
+ * Compares three rules, which are processing steps built into AION, with three Java microservices in their place.
+ * {@code benchmarks/rules} sets up both pipelines, named "rules" and "java". They run in alternating rounds.
  *
  * <p>A stage's latency is the median of its recent delivery times (hops), plus its mean handler time. Both come from
  * AION's live status. For throughput, the source sends as fast as it can.
@@ -53,6 +53,7 @@ final class RuleRate {
             alarm.receive(_ -> {});
             for (int round = -WARM_UP; round < ROUNDS; round++) {
                 if (round == 0) {
+                    // Discard the results of the warm-up rounds.
                     figures.clear();
                 }
                 hops("rules", rules);

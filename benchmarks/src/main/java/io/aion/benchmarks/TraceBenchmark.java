@@ -27,9 +27,9 @@ import org.HdrHistogram.Histogram;
 import org.bson.Document;
 
 /**
- * Measures how long it takes to trace a flow in a large kanban log, that is, to find a first kanban and all kanban
- * derived from it. Each flow has six kanban. Cold traces are the first ones after a command has restarted the store and
- * evicted its files from the page cache.
+ * Measures how long it takes to trace a flow in a large kanban log. A flow is a first kanban and all kanban derived
+ * from it, here six in total. "Cold" traces are the first traces after a command has restarted the store and evicted
+ * its files from the page cache.
  */
 final class TraceBenchmark {
 
@@ -95,6 +95,7 @@ final class TraceBenchmark {
         return new Histogram(Duration.ofMinutes(5).toNanos(), 3);
     }
 
+    /** Formats the median, the 99th percentile and the maximum. */
     private static String millis(Histogram times) {
         return String.format(
                 Locale.ROOT,
@@ -128,7 +129,10 @@ final class TraceBenchmark {
         }
     }
 
-    /** Returns whether the query behind a trace uses an index, if the server reports its plan. */
+    /**
+     * Returns a label for the table: whether the query behind a trace uses an index, scans all documents, or has no
+     * plan that the server reports.
+     */
     private String explain() {
         try (MongoClient client = MongoClients.create(url)) {
             Document find = new Document("find", "bucketHeaders").append("filter", new Document("flows", 0L));
@@ -168,6 +172,7 @@ final class TraceBenchmark {
     }
 
     private static KanbanDocument document(int flow, int hop) {
+        // The kanban are sent 1 ms apart. Each handler runs from 0.3 ms to 0.1 ms before its output is sent.
         long sent = START + (long) (flow * HOPS + hop) * 1_000;
         Trail trail = new Trail(
                 id(flow, hop),
@@ -190,7 +195,10 @@ final class TraceBenchmark {
         return KanbanDocument.of(entry, sent).getFirst();
     }
 
-    /** Returns a realistic id: the first ids of flows increase with time, and derived ids are scattered. */
+    /**
+     * Returns a realistic kanban id. A flow's first id is a version 7 UUID, which increases with time. Derived ids are
+     * scattered.
+     */
     private static String id(int flow, int hop) {
         long millis = START / 1_000 + (long) flow * HOPS;
         return hop == 0

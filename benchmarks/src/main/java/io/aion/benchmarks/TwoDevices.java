@@ -42,7 +42,7 @@ final class TwoDevices {
 
     private TwoDevices() {}
 
-    /** Returns the sockets of a device that trusts the other one. The two home folders must be siblings. */
+    /** Returns the sockets of a device, which trust the other device. The two home folders must be siblings. */
     private static TrustedSockets openSockets(Path home, String name, String other) throws IOException {
         TrustedSockets sockets =
                 new TrustedSockets(home.resolve("devices"), () -> name, false, Duration.ofDays(30), CLOCK);
@@ -56,7 +56,7 @@ final class TwoDevices {
     static void send(BrokerAddress broker, Path home, String address, int port)
             throws IOException, InterruptedException {
         // Encrypted, with up to 64 kanban or 4 MiB unanswered. The durations are the connect timeout, the idle timeout
-        // and the longest retry pause.
+        // and the longest retry delay.
         DeviceSenderSettings settings = new DeviceSenderSettings(
                 false, 64, 4 << 20, Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ofMillis(200));
         try (TrustedSockets sockets = openSockets(home, "edge-1", "edge-2");
@@ -73,8 +73,9 @@ final class TwoDevices {
     /** Runs the receiver on edge-2 until it is interrupted or killed. */
     static void receive(BrokerAddress broker, Path home, String address, int port)
             throws IOException, InterruptedException {
-        // Encrypted, with up to 64 connections, 512 queues and 32 MiB unconfirmed. Then follow the greeting and idle
-        // timeouts, the IDs kept to detect duplicates, the longest retry pause, and the disk space to keep free.
+        // The arguments after the port: encryption is required, and the limits are 64 connections, 512 queues and 32
+        // MiB unconfirmed. The rest are the greeting timeout, the idle timeout, the number of IDs kept to detect
+        // duplicates, the longest retry delay, and the disk space to keep free.
         DeviceReceiverSettings settings = new DeviceReceiverSettings(
                 address,
                 port,
