@@ -43,7 +43,7 @@ public class KanbanAutoConfiguration {
     private static final String NO_BROKER = "amqp://without-aion.invalid";
 
     private static final String HEALTH_OF_BOOT_4 = "org.springframework.boot.health.contributor.HealthIndicator";
-    /** Without AION, outgoing kanban are kept in memory for a test to inspect. This limit bounds their number. */
+    /** The maximum number of outgoing kanban that are kept in memory, for a test to inspect, when AION is absent. */
     private static final int MAX_UNSENT = 1_000;
 
     @Bean
@@ -73,6 +73,7 @@ public class KanbanAutoConfiguration {
         return environment.broker().uri().equals(NO_BROKER);
     }
 
+    /** Creates the hook that adds Jackson, tracing and transactions to the client's {@code send}. */
     @Bean
     SpringSendHook kanbanSending(InstanceEnvironment environment, BeanFactory beans) {
         return new SpringSendHook(
@@ -108,8 +109,9 @@ public class KanbanAutoConfiguration {
     }
 
     /**
-     * Reports UP if the queue is being consumed, which requires that RabbitMQ is reachable and the service broker has
-     * created the queue.
+     * Reports UP if the client is connected, and UNKNOWN if the application runs without AION. A client with a listener
+     * counts as connected only while it consumes its queue. The function creates the {@code Health} type of Spring Boot
+     * 3 or 4 from a status and details.
      */
     private static <T> T health(MicroserviceClient client, BiFunction<String, Map<String, String>, T> health) {
         String queue = client.environment().queue();

@@ -38,7 +38,10 @@ final class KanbanObservations {
                 .observeChecked(() -> handler.handle(work));
     }
 
-    /** Records a span in the current trace, and returns its {@code traceparent}. Returns an empty text outside a trace. */
+    /**
+     * Records a send span in the current trace, and returns the span's {@code traceparent}. Returns an empty string
+     * outside a trace.
+     */
     String send() {
         // A span that was started directly on a Tracer has no observation, but Spring Boot puts its id into the MDC.
         if (registry.get().getCurrentObservation() == null && MDC.get("traceId") == null) {

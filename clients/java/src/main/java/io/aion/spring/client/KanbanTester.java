@@ -18,7 +18,8 @@ public final class KanbanTester {
     }
 
     /**
-     * Calls the listener once, including conversion, validation and its transaction.
+     * Hands one input to the listener, and returns the outcome. The call includes conversion, validation and the
+     * listener's transaction.
      *
      * @param input a {@link Kanban}, or its metadata as a map or an application object
      */

@@ -91,8 +91,8 @@ final class ListenerMethod implements Handler {
     }
 
     /**
-     * Adds the encoder to the bean's proxy. This is repeated for each call, because a scope such as
-     * {@code @RefreshScope} may have replaced the bean.
+     * Adds {@link #encoder} to the bean's proxy, unless the proxy already has it. Each call repeats this step, because
+     * a scope such as {@code @RefreshScope} may have replaced the bean.
      */
     private void advise() {
         Object target = bean instanceof ScopedObject scoped ? scoped.getTargetObject() : bean;
@@ -114,12 +114,13 @@ final class ListenerMethod implements Handler {
         Object[] arguments =
                 parameters.stream().map(resolver -> resolver.apply(work)).toArray();
         advise();
-        // A placeholder, which encodeBeforeCommit replaces if the bean is proxied.
+        // A placeholder. If the bean is proxied, the output advice replaces it with the converted result.
         call.set(new Encoded(null, List.of()));
         try {
             Object result = method.invoke(bean, arguments);
             Encoded encoded = Objects.requireNonNull(call.get());
-            // An aspect, such as a fallback, may have replaced the result.
+            // Reuse the outputs that the advice converted, unless an aspect, such as a fallback, has replaced the
+            // result.
             (encoded.result() == result ? encoded.outputs() : outputs(result)).forEach(work::finish);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error failure) {
@@ -132,8 +133,8 @@ final class ListenerMethod implements Handler {
     }
 
     /**
-     * Converts and checks the outputs. As the proxy's innermost advice, it runs inside the method's transaction, so an
-     * invalid output causes a rollback.
+     * Converts and checks the outputs. As the proxy's innermost advice, this method runs inside the listener's
+     * transaction, so an invalid output causes a rollback.
      */
     private @Nullable Object encodeBeforeCommit(MethodInvocation invocation) throws Throwable {
         Object result = invocation.proceed();
@@ -173,7 +174,10 @@ final class ListenerMethod implements Handler {
         return result instanceof Iterable<?> several && !single ? several : Collections.singleton(result);
     }
 
-    /** Returns the function that supplies a parameter's value, and validates it if the parameter is so annotated. */
+    /**
+     * Returns the function that supplies a parameter's value. The function also validates the value if the parameter
+     * has an annotation such as {@code @Valid}.
+     */
     private Function<Work, @Nullable Object> argumentResolver(MethodParameter parameter, BeanFactory beans) {
         if (parameter.getParameterType() == Kanban.class) {
             return Work::kanban;

@@ -58,7 +58,7 @@ final class Listeners implements BeanPostProcessor {
             String exposed = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
             if (type != null && !listenerMethods(type).isEmpty() && isUnrecorded(exposed)) {
                 Object bean = beans.getBean(exposed);
-                // Spring Cloud marks its proxies as synthetic, so no post-processor sees them.
+                // Spring Cloud marks its proxies as synthetic, so no post-processor sees them. Record such a bean here.
                 if (isUnrecorded(exposed)) {
                     listenerMethods(type).forEach(method -> found.add(new Found(exposed, bean, method)));
                 }

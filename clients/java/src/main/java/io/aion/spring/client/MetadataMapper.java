@@ -21,8 +21,8 @@ final class MetadataMapper {
     /** Abstracts over Jackson 2 (Spring Boot 3) and Jackson 3 (Spring Boot 4). */
     interface Jackson {
         /**
-         * Reads JSON without ever truncating a fraction. Throws {@link GiveUp} with the name of a field that does not
-         * fit.
+         * Reads JSON as the given type. Throws {@link GiveUp}, naming the field, if a value does not fit its type. For
+         * example, 1.5 does not fit an {@code int}.
          */
         Object read(byte[] json, Type type);
 
@@ -31,7 +31,10 @@ final class MetadataMapper {
         Object write(Object value);
     }
 
-    /** Below this magnitude, a double still resolves tenths, so a whole value is not just the result of rounding. */
+    /**
+     * The limit for converting a whole decimal, such as 5.0, to a long. A much larger double cannot hold tenths, so it
+     * may look whole only because it was rounded.
+     */
     private static final double MAX_WHOLE = 1e14;
 
     private final Supplier<Jackson> jackson;
@@ -51,8 +54,7 @@ final class MetadataMapper {
         try {
             return jackson.get().read(json(metadata), type);
         } catch (GiveUp e) {
-            // Some languages write an integer as 5.0, which Jackson rejects for an int. Retry with such numbers
-            // converted.
+            // Some languages write an integer as 5.0, which Jackson rejects for an int. Retry with 5 instead of 5.0.
             return jackson.get().read(json(JsonValues.replace(metadata, MetadataMapper::toLongIfWhole)), type);
         }
     }
@@ -98,8 +100,8 @@ final class MetadataMapper {
     }
 
     /**
-     * Converts a value without losing precision. Rules, the log and other languages read decimals as doubles, so a
-     * decimal that a double would round becomes a string.
+     * Converts a value without losing precision. AION's rules, its log and clients in other languages read decimals as
+     * doubles. A decimal that a double would round therefore becomes a string. A byte array becomes Base64.
      */
     private static Object keepPrecision(Object value) {
         if (value instanceof BigDecimal decimal && decimal.scale() != 0) {
@@ -108,6 +110,7 @@ final class MetadataMapper {
                     Double.isFinite(nearest) && BigDecimal.valueOf(nearest).compareTo(decimal) == 0;
             return fits ? decimal : decimal.toString();
         } else if (value instanceof Float number) {
+            // Convert through the text form, so that 0.1f becomes 0.1 and not 0.10000000149.
             return Double.valueOf(number.toString());
         }
         return value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : value;

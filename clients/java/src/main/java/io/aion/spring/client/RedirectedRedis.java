@@ -7,8 +7,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 
 /**
- * Finds application properties that are affected by the {@code REDIS_HOST} and {@code REDIS_PORT} variables that AION
- * sets.
+ * Finds application properties that take their value from {@code REDIS_HOST} or {@code REDIS_PORT}. AION sets these
+ * variables to its own cache, so such a property no longer points to the application's Redis.
  */
 final class RedirectedRedis {
 
@@ -28,7 +28,10 @@ final class RedirectedRedis {
                 .toList();
     }
 
-    /** Checks the property's effective value, which comes from the first source that defines it. */
+    /**
+     * Returns whether the property's effective value has such a placeholder. The first source that defines the property
+     * provides that value.
+     */
     private static boolean hasPlaceholder(ConfigurableEnvironment environment, String name) {
         return environment.getPropertySources().stream()
                 .flatMap(source -> Stream.ofNullable(source.getProperty(name)))

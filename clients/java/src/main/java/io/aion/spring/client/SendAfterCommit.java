@@ -18,12 +18,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Defers the kanban sent in a transaction, and publishes them after it commits. */
 final class SendAfterCommit implements TransactionSynchronization {
 
-    /** How long to wait for all confirms. A RabbitMQ restart takes less. After a timeout, the client keeps retrying. */
+    /**
+     * How long to wait for all publisher confirms, which outlasts a RabbitMQ restart. After a timeout, the client keeps
+     * retrying in the background.
+     */
     private static final int CONFIRM_SECONDS = 10;
 
     private final List<Publication> publications = new ArrayList<>();
     /**
-     * The number of publications at each savepoint. A savepoint that predates this object is absent, and counts as 0.
+     * The number of publications at each savepoint. A savepoint that was created before the first publication is
+     * absent, and counts as 0.
      */
     private final Map<Object, Integer> savepoints = new HashMap<>();
 
@@ -75,8 +79,10 @@ final class SendAfterCommit implements TransactionSynchronization {
     }
 
     /**
-     * Publishes the kanban after a commit. Spring logs any exception. This does not use {@code afterCommit}, which
-     * Spring would skip for a kanban that is sent from another {@code afterCommit} callback.
+     * Publishes the kanban if the transaction has committed. Spring logs any exception from this method.
+     *
+     * <p>{@code afterCommit} would not work here: if another {@code afterCommit} callback sends a kanban, Spring no
+     * longer calls that method on this object.
      */
     @Override
     public void afterCompletion(int status) {

@@ -37,6 +37,7 @@ record SpringSendHook(
     @Override
     public CompletableFuture<Void> dispatch(Kanban kanban, Publication publication) throws InterruptedException {
         BlockingQueue<Kanban> queue = unsent;
+        // Without AION, keep the kanban for a test instead of publishing it.
         Publication actual = queue == null
                 ? publication
                 : () -> {
