@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An outgoing kanban with its validated payloads. A payload is binary data that is stored in the cache or in a file,
- * while the kanban carries only a reference. It is either new and must be written, or forwarded from a received kanban.
- * This class performs no I/O.
+ * while the kanban carries only a reference. Each payload is either new and must be written, or forwarded from a
+ * received kanban. This class performs no I/O.
  */
 public final class Attachment {
 
@@ -29,8 +29,8 @@ public final class Attachment {
     /**
      * Validates the payloads and attaches them to the kanban.
      *
-     * @param owner the instance that writes them, {@code <service>_<number>}
-     * @param cacheLimit the size up to which a payload goes to the cache by default
+     * @param owner the instance that writes the payloads, {@code <service>_<number>}
+     * @param cacheLimit the size in bytes up to which a payload goes to the cache by default
      * @throws BadKanban if a payload's name, size or reader count is invalid, or there are too many payloads
      */
     public static Attachment of(

@@ -22,8 +22,8 @@ public final class Cache implements AutoCloseable {
     public static final Duration KEEP = Duration.ofHours(1);
 
     /**
-     * A full cache evicts the entries that expire first. This limit is below the default lifetime of kanban payloads,
-     * which share the cache, so that values are evicted before fresh payloads.
+     * The maximum time to live. Kanban payloads share the cache, and live longer by default. A full cache evicts the
+     * entries that expire first, so it evicts these values before fresh payloads.
      */
     private static final Duration MAX_TTL = Duration.ofHours(12);
 
@@ -100,7 +100,8 @@ public final class Cache implements AutoCloseable {
     }
 
     /**
-     * Returns the Redis client. {@link Payloads} uses it directly, because the public methods reject its reserved keys.
+     * Returns the Redis client. {@link Payloads} uses it directly, because payload keys have the reserved prefix, which
+     * the public methods reject.
      */
     synchronized Redis redis() {
         if (redis == null) {

@@ -22,7 +22,9 @@ public record CacheSettings(String host, int port, int payloadInCache, Duration 
     /** The maximum size of a value, 16 MiB, so that one value cannot evict all others. */
     public static final int MAX_VALUE = 16 * 1024 * 1024;
 
-    /** The default lifetime of a payload, 24 h. It outlasts a failed microservice that is fixed the same day. */
+    /**
+     * The default lifetime of a payload, 24 h. A payload thus still exists if its failed reader is fixed the same day.
+     */
     public static final Duration PAYLOAD_KEEP = Duration.ofHours(24);
 
     private static final Duration MIN_TTL = Duration.ofMinutes(1);

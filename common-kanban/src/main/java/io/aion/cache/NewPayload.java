@@ -18,15 +18,16 @@ public final class NewPayload implements Payload {
     }
 
     /**
-     * Returns a copy that is stored in the given place, regardless of size. There is then no fallback if the cache
-     * fails.
+     * Returns a copy that is stored in the given place, regardless of size. If that place is the cache and the cache
+     * fails, the payload is not written to a file instead.
      */
     public NewPayload in(Place where) {
         return new NewPayload(bytes, where, readers);
     }
 
     /**
-     * Returns a copy for 1 to {@value #MAX_READERS} readers. The payload is deleted when all of them have handled it.
+     * Returns a copy for 1 to {@value #MAX_READERS} readers. The payload is deleted when all readers have handled its
+     * kanban.
      */
     public NewPayload forReaders(int count) {
         return new NewPayload(bytes, place, count);

@@ -27,7 +27,7 @@ final class PayloadCleaner implements AutoCloseable {
     private static final int MAX_QUEUED = 1_000;
 
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
-    /** The wait at shutdown, out of the 10 s that a microservice has to stop. */
+    /** How long {@link #close} waits for queued tasks. A microservice has 10 s in total to stop. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final LogThrottle throttle;
@@ -45,7 +45,11 @@ final class PayloadCleaner implements AutoCloseable {
         executor.allowCoreThreadTimeOut(true);
     }
 
-    /** Queues a task. {@code action} completes "can't ..." in the log message if the task fails. */
+    /**
+     * Queues a task.
+     *
+     * @param action describes the task in the log if it fails, for example "delete the file ..."
+     */
     void submit(String action, Task task) {
         try {
             executor.execute(() -> runTask(action, task));

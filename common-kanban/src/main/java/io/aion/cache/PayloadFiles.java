@@ -134,14 +134,14 @@ final class PayloadFiles {
     }
 
     /**
-     * Deletes an instance's payload files that are older than the age.
+     * Deletes an instance's payload files that are older than the maximum age.
      *
      * @param now the wall-clock time
      */
     void clean(String instance, Instant now, Duration age) throws IOException {
         List<Path> old = olderThan(list(folder(instance), ""), now.minus(age));
-        // The system clock may have jumped ahead, so check again with DateFile's time, which ignores a recent jump.
-        // That time is read from disk, so skip it in the usual case that nothing is old.
+        // The system clock may have jumped ahead, so check again with DateFile's trusted time, which ignores a recent
+        // jump. Reading that time costs disk I/O, so do it only if a file looks old.
         if (!old.isEmpty()) {
             Instant trustedNow = DateFile.believed(data, folder(instance), now);
             for (Path file : olderThan(old, trustedNow.minus(age))) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the payload references in a kanban's metadata. A payload is binary data that is stored outside the
- * kanban. The metadata key {@value #MEMBER} holds an object that maps each payload's name to its reference. That object
- * is called raw until it is validated.
+ * kanban. The metadata key {@value #MEMBER} holds an object that maps each payload's name to its reference. "Raw
+ * references" means that object before validation.
  */
 final class PayloadMetadata {
 
@@ -118,7 +118,7 @@ final class PayloadMetadata {
             try {
                 valid.put(String.valueOf(name), read(String.valueOf(name), all));
             } catch (BadReference ignored) {
-                // Skip it: callers delete the payloads that this method returns.
+                // Leave out a malformed reference, because callers delete the payloads that this method returns.
             }
         }
         return valid;
@@ -139,11 +139,12 @@ final class PayloadMetadata {
         valid(all).forEach((name, reference) -> {
             Map<String, @Nullable Object> members = new LinkedHashMap<>();
             asMap(all.get(name)).forEach((member, value) -> members.put(String.valueOf(member), value));
+            // In a reference, "in" is the place and "of" is the owning instance.
             members.put("in", Place.FILE.wireName());
             members.put("of", instance);
             if (kanban.metadata().containsKey("camera")) {
-                // The built-in camera connector sets readers to the number of its next services, but only one of them
-                // reads this copy.
+                // The built-in camera connector sets "readers" to the number of services that receive its kanban. Only
+                // one of those services reads this copy.
                 members.put("readers", 1L);
             }
             moved.put(name, members);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param place cache or file
  * @param of the instance that wrote the payload, {@code <service>_<number>}
  * @param key a UUIDv7
- * @param bytes the size
+ * @param bytes the size in bytes
  * @param readers the number of microservices that must handle the payload before it is deleted
  */
 public record PayloadReference(Place place, String of, String key, long bytes, int readers) implements Payload {
@@ -50,7 +50,7 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
     }
 
     /**
-     * Parses a metadata value.
+     * Parses a reference from its JSON object in the metadata. An absent {@code readers} means 1.
      *
      * @throws BadReference if the value is malformed
      */

@@ -139,7 +139,7 @@ public final class Payloads implements AutoCloseable {
     }
 
     /**
-     * Returns the payloads to free after a kanban is handled, which are those that no output forwards.
+     * Returns the payloads to free after a kanban is handled: the received payloads that no output forwards.
      *
      * @param handedOn the result of {@link #handedOn} for each output
      */
@@ -210,6 +210,7 @@ public final class Payloads implements AutoCloseable {
 
     private synchronized void cleanIfDue() {
         Instant now = clock.instant();
+        // Use the absolute difference, so that a clock that is set back does not postpone the cleanup.
         if (Duration.between(lastClean, now).abs().compareTo(CLEAN_INTERVAL) >= 0) {
             lastClean = now;
             cleaner.submit(

@@ -9,7 +9,7 @@ public enum Place {
     /** A file below {@code AION_HOME}. */
     FILE;
 
-    /** Returns the name that references use. */
+    /** Returns the name that stands for this place in a payload reference: {@code cache} or {@code file}. */
     String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }

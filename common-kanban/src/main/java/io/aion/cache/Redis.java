@@ -24,7 +24,9 @@ final class Redis {
     /** The timeout for connecting and for each response. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** The pool size: one for the handler, one for cleanup, and the rest for the microservice's own threads. */
+    /**
+     * The pool size: one connection for the handler, one for cleanup, and the rest for the microservice's own threads.
+     */
     private static final int CONNECTIONS = 8;
 
     /**

@@ -58,7 +58,7 @@ final class FlowStarter {
         }
     }
 
-    /** Attaches the payloads without writing them, and encodes the kanban once to check its limits. */
+    /** Attaches the payloads without writing them, and encodes the kanban once to check its size limits. */
     private Attachment attach(Kanban kanban, Map<String, ? extends Payload> attached) {
         try {
             Attachment planned = payloads.attach(kanban, attached);
@@ -73,8 +73,8 @@ final class FlowStarter {
     private SendHook.Publication encode(Kanban kanban, String traceparent) {
         Target target = Target.finished(environment.exchange(), kanban, environment.deviceName());
         String id = KanbanId.first(clock);
-        // A first kanban has no parents and no handler times, and its ID is also the flow ID. The send time is set
-        // later.
+        // A first kanban has no parents, and its ID is also the flow ID. The three zeros are the send time, which is
+        // set later, and the start and end times of a handler, which do not apply.
         Trail trail = new Trail(id, id, List.of(), environment.service(), environment.number(), 0, 0, 0, traceparent);
         byte[] body = sender.sender().encode(kanban);
         return () -> sender.send(target, body, trail).confirmed();

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that AION passes to a microservice instance in environment variables.
  *
- * @param broker {@code AION_AMQP_URL}
+ * @param broker RabbitMQ's address, {@code AION_AMQP_URL}
  * @param service {@code SERVICE_NAME}
- * @param number {@code MS_NUMBER}, else {@code MSNUMBER}, else 1
+ * @param number the instance number: {@code MS_NUMBER}, else {@code MSNUMBER}, else 1
  * @param scale {@code AION_SCALE}: the number of instances; 0 if not set
  * @param queue {@code AION_QUEUE}, else {@code before.<service>.<NNN>}
  * @param exchange {@code AION_EXCHANGE}, else {@code after.<service>}
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * @param home {@code AION_HOME}, else {@code /var/lib/aion}
  * @param kanbanUrl {@code AION_KANBAN_URL}: the HTTP address of status-kanban, for static kanban; empty if not set
  * @param cache {@code REDIS_HOST}, {@code REDIS_PORT} and the payload settings
- * @param cycle {@code AION_CYCLE_MICROS}: the microservice's {@code cycle}; zero if it has none
+ * @param cycle {@code AION_CYCLE_MICROS}: the period within which each kanban must be handled; zero if not set
  * @param inMemory {@code AION_IN_MEMORY}: whether the kanban of each connection key use an in-memory queue; empty if
  *     not set
- * @param multiple {@code AION_MULTIPLE}: whether several copies share the queue, so that each takes one kanban at a
- *     time
+ * @param multiple {@code AION_MULTIPLE}: whether several processes of this instance share its queue. Each process then
+ *     takes one kanban at a time
  */
 public record InstanceEnvironment(
         BrokerAddress broker,

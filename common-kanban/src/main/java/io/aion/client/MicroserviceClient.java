@@ -48,15 +48,17 @@ import org.slf4j.MDC;
  */
 public final class MicroserviceClient implements AutoCloseable {
 
-    /** The time format of aion-core, AION's predecessor in Go. It always writes the offset +09:00. */
+    /**
+     * The format of {@code startAt} in aion-core, AION's predecessor in Go. aion-core always writes the offset +09:00.
+     */
     private static final DateTimeFormatter START_AT = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx");
 
     private static final ZoneOffset ORIGINAL_OFFSET = ZoneOffset.ofHours(9);
 
     /**
-     * How long to batch receipts, the log entries for kanban that were handled without output. It applies to a short
-     * cycle, in which kanban arrive every few milliseconds. It is a multiple of common cycle times, so that a batch is
-     * sent between two kanban.
+     * How long to collect receipts into one message if kanban arrive every few milliseconds (a short cycle). A receipt
+     * tells the log that a kanban was handled without an output. The delay is a multiple of common cycle times, so that
+     * the message is sent between two kanban.
      */
     private static final Duration SHORT_CYCLE_RECEIPT_DELAY = Duration.ofMillis(20);
 
@@ -86,7 +88,7 @@ public final class MicroserviceClient implements AutoCloseable {
         cache = Cache.at(environment.cache());
         payloads = new Payloads(environment.folder(), environment.home(), cache, environment.cache(), clock);
         sendConnection = open.apply(environment.broker(), name + " send");
-        // With a short cycle time, consume on the socket's thread, which saves a thread switch per kanban.
+        // With a short cycle, consume on the socket's thread, which saves a thread switch per kanban.
         receiveConnection = environment.hasShortCycle()
                 ? BrokerConnection.openDirect(environment.broker(), name + " receive")
                 : open.apply(environment.broker(), name + " receive");
@@ -94,7 +96,7 @@ public final class MicroserviceClient implements AutoCloseable {
                 sendConnection,
                 settings.withWaitForExchange(true).withStrictOrder(settings.strictOrder() || environment.strictOrder()),
                 clock);
-        // Kanban for in-memory queues bypass the log, so a second sender writes their copies to it.
+        // Kanban for in-memory queues bypass the log, so a second sender writes copies of them to the log.
         outputs = environment.inMemory().containsValue(true)
                 ? OutputSender.inMemory(
                         sender,
@@ -120,8 +122,8 @@ public final class MicroserviceClient implements AutoCloseable {
     }
 
     /**
-     * Makes a second SIGTERM or Ctrl-C exit the process immediately. {@link #connect()} already does this, so call it
-     * only if you close the client yourself.
+     * Makes a second SIGTERM or Ctrl-C exit the process immediately. {@link #connect()} already does so. Call this
+     * method only if you close the client yourself.
      */
     public static void endAtSecondSignal() {
         Signals.install();
@@ -168,7 +170,8 @@ public final class MicroserviceClient implements AutoCloseable {
                 .withMarks(environment.dataPath().resolve(".in-hand"));
         ReaderSettings reader =
                 settings.reader().withDeviceName(environment.deviceName()).withFolder(environment.dataPath());
-        // Copies that share a queue take one kanban each, so that none waits behind a busy copy.
+        // Processes that share a queue prefetch one kanban each, so that no kanban waits behind a busy process.
+        // In-memory queues override this with a larger prefetch.
         int prefetch = environment.multiple() ? 1 : reader.maxPrefetch();
         return settings.withReader(
                 reader.withMaxPrefetch(environment.inMemory().isEmpty() ? prefetch : OutputSender.PREFETCH));
@@ -234,7 +237,7 @@ public final class MicroserviceClient implements AutoCloseable {
         return staticKanban;
     }
 
-    /** Returns the device's cache. It connects on first use, and fails then if {@code REDIS_HOST} is not set. */
+    /** Returns the device's cache. It connects on first use, and that use fails if {@code REDIS_HOST} is not set. */
     public Cache cache() {
         return cache;
     }
@@ -260,7 +263,7 @@ public final class MicroserviceClient implements AutoCloseable {
 
     /**
      * Returns an initial kanban for a service that starts its own flows ({@code startup}, {@code interval}). Only the
-     * start time, data path and number are set.
+     * start time, data path and instance number are set.
      */
     public Kanban firstKanban() {
         String startAt = START_AT.format(OffsetDateTime.ofInstant(clock.instant(), ORIGINAL_OFFSET));
@@ -286,7 +289,7 @@ public final class MicroserviceClient implements AutoCloseable {
      * Sends a kanban with named payloads. The payloads are written first: small ones to the cache, and larger ones to
      * files.
      *
-     * @throws KanbanRefused also if a payload is too large or has an invalid name
+     * @throws KanbanRefused as for {@link #send(Kanban)}, and if a payload is too large or has an invalid name
      * @throws RuntimeException if a payload cannot be written, in which case nothing is sent
      */
     public CompletableFuture<Void> send(Kanban kanban, Map<String, ? extends Payload> attached)

@@ -16,7 +16,7 @@ public interface SendHook {
         return kanban;
     }
 
-    /** Returns the W3C trace context that the new flow continues, or an empty text to start a new trace. */
+    /** Returns the W3C trace context that the new flow continues, or an empty string to start a new trace. */
     default String traceparent() {
         return "";
     }

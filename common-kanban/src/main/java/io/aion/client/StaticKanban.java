@@ -37,7 +37,7 @@ public final class StaticKanban implements AutoCloseable {
     /** A stored value and its ID, {@code <milliseconds>-<sequence>}. */
     public record Kept(String id, Kanban kanban) {}
 
-    /** The request timeout. It allows for a Redis that is still starting. */
+    /** The request timeout. It leaves time for status-kanban's Redis to start. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     /** The idle timeout of a subscription. status-kanban sends a heartbeat every 10 s. */

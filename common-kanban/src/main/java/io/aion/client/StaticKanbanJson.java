@@ -19,8 +19,8 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Parses the HTTP responses for {@link StaticKanban}: kanban that the service status-kanban retains under a topic until
- * they are deleted.
+ * Parses the HTTP responses for {@link StaticKanban}. A static kanban is a value that AION's service status-kanban
+ * retains under a topic. Each becomes a {@link Kept}: the kanban and its ID.
  */
 final class StaticKanbanJson {
 

@@ -14,7 +14,7 @@ public class BadKanban extends RuntimeException {
      * @param reason the error and its location
      */
     public BadKanban(String reason) {
-        // Omit the stack trace: it adds nothing, and a flood of bad bodies must be cheap to reject.
+        // Omit the stack trace: it adds nothing, and a flood of invalid bodies must be cheap to reject.
         super(reason, null, false, false);
     }
 

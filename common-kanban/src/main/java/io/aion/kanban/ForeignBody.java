@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts message bodies from third-party senders to kanban, by putting their content into the metadata. Such a body
- * is either not a kanban at all, which {@link KanbanCodec.Decoded} flags as foreign, or a kanban with extra JSON
- * members.
+ * Converts message bodies from third-party senders to kanban, by putting their content into the metadata. There are two
+ * cases: a body that is not a kanban at all, which {@link KanbanCodec.Decoded} flags as foreign, and a kanban with
+ * extra JSON members.
  */
 final class ForeignBody {
 
@@ -39,7 +39,7 @@ final class ForeignBody {
     private ForeignBody() {}
 
     /**
-     * Parses a JSON body. An object that is invalid as a kanban, but has members that no kanban has, is taken as
+     * Parses a JSON body. If the body is not a valid kanban and has a member that is not a kanban field, it is
      * third-party data and becomes the metadata. An example is {@code {"startAt": 5, "speed": 3}}.
      *
      * @param exact whether to read decimals as {@code BigDecimal} instead of {@code Double}
@@ -80,7 +80,7 @@ final class ForeignBody {
             try {
                 return decodeJson(body, limits, exact);
             } catch (KanbanJsonReader.NotJsonException e) {
-                // No content type claims that it is JSON, so treat it as text.
+                // The sender did not declare the body as JSON, so treat the body as text.
             }
         }
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>();
@@ -101,7 +101,10 @@ final class ForeignBody {
         return new KanbanCodec.Decoded(Kanban.of(metadata), true);
     }
 
-    /** Parses a text body as JSON if possible, because some libraries label every string as text. */
+    /**
+     * Returns the metadata that a text body yields as JSON, or an empty map. Some libraries label every string as text,
+     * even JSON.
+     */
     private static Map<String, @Nullable Object> fieldsOfText(byte[] body, KanbanLimits limits, boolean exact) {
         try {
             return looksLikeJson(body)

@@ -40,7 +40,7 @@ public final class JsonValues {
 
     /**
      * Returns whether a value consists only of strings, numbers, booleans, nulls, lists and maps. A map that
-     * {@link Kanban} has created from a Java record is not plain. It keeps that record as its {@code source}.
+     * {@link Kanban} has created from a Java record does not count, because the record may need its own serialization.
      */
     public static boolean isPlain(@Nullable Object value) {
         if (value instanceof Map<?, ?> map) {
@@ -61,8 +61,8 @@ public final class JsonValues {
     }
 
     /**
-     * Copies a value, applying the function to each leaf. A map created from a record is passed to the function as that
-     * record.
+     * Copies a value, and replaces each non-null leaf with the function's result. A map that was created from a Java
+     * record counts as a leaf: the function receives the original record.
      */
     public static @Nullable Object replace(@Nullable Object value, Function<Object, @Nullable Object> replacement) {
         if (value instanceof FrozenMap map && map.source() != null) {

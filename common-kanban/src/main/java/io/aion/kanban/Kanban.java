@@ -9,16 +9,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable message from one microservice to the next. Its fields match aion-core's {@code StatusKanban}. An absent
- * field is empty, and never {@code null}. The {@linkplain KanbanLimits#STANDARD limits}, such as 1 MiB in total, are
- * checked only when the kanban is finished or sent.
+ * An immutable message from one microservice to the next. Its fields match the protobuf message {@code StatusKanban} of
+ * aion-core, AION's predecessor. An absent field is empty, and never {@code null}. The
+ * {@linkplain KanbanLimits#STANDARD limits}, such as 1 MiB in total, are checked only when the kanban is finished or
+ * sent.
  *
  * @param startAt the start time that the sender reports ({@code 2006-01-02T15:04:05.000+09:00}); not interpreted
  * @param finishAt the end time that the sender reports; not interpreted
  * @param nextDeviceName the target device. A sender sets it to address another device, and a receiver sees its own
  *     device's name
  * @param connectionKey selects an entry of the sender's {@code nextService}; empty means {@code default}
- * @param processNumber the instance number, from 1; 0 if not set
+ * @param processNumber the number of the microservice instance, from 1; 0 if not set
  * @param priorSuccess whether the previous service reported success
  * @param dataPath the folder of the files
  * @param fileList the files or folders that accompany this kanban
@@ -85,7 +86,7 @@ public record Kanban(
 
     /**
      * Returns a copy addressed to one of the {@code devices} in services.yml, instead of to a local service. An unknown
-     * name sends the kanban to {@code unrouted}.
+     * name sends the kanban to the queue {@code unrouted}.
      */
     public Kanban withNextDeviceName(String name) {
         return new Kanban(
@@ -96,7 +97,8 @@ public record Kanban(
      * Returns a copy with a key that selects an entry of {@code nextService}. Without a matching entry, {@code default}
      * applies.
      *
-     * @param key at most 255 bytes in UTF-8, including a dot and the instance number
+     * @param key the connection key. AION appends a dot and the instance number, and the result may have at most 255
+     *     bytes in UTF-8
      */
     public Kanban withConnectionKey(String key) {
         return new Kanban(

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * Generates kanban IDs. The first kanban of a flow gets a UUIDv7 (RFC 9562, section 5.7), which sorts by time. An
- * output gets a UUIDv8 (section 5.8) derived from its parent. A handler that runs twice thus produces the same IDs, and
- * receivers can drop the duplicates.
+ * output gets a UUIDv8 (section 5.8) derived from its parent. A handler that runs twice for one input thus produces the
+ * same IDs, and receivers can drop the duplicates.
  */
 public final class KanbanId {
 
@@ -38,7 +38,8 @@ public final class KanbanId {
     /**
      * Derives the ID of an output deterministically.
      *
-     * @param parent the ID of the kanban being handled, or of the first one if there are several
+     * @param parent the ID of the input kanban, or of the first input if there are several
+     * @param number the number of the service's instance
      * @param ordinal the zero-based index of the output
      */
     public static String derived(String parent, String service, int number, int ordinal) {

@@ -224,7 +224,8 @@ final class KanbanJsonReader {
     }
 
     /**
-     * Reads an integer that exceeds a long. Rejects one that also exceeds a double, which other clients could not read.
+     * Reads an integer that is too large for a long. Rejects it if it is too large even for a double, because other
+     * clients could not read it.
      */
     private BigInteger bigInteger() {
         BigInteger number = in.getBigIntegerValue();

@@ -142,7 +142,8 @@ final class KanbanJsonWriter {
     private static boolean isPlain(byte[] text) {
         boolean plain = true;
         for (byte b : text) {
-            // The loop has no early exit, so that the JIT compiler can vectorize it.
+            // Bytes outside ASCII are negative, so they fail the first test. The loop has no early exit, so that the
+            // JIT compiler can vectorize it.
             plain &= b >= ' ' & b != '"' & b != '\\';
         }
         return plain;

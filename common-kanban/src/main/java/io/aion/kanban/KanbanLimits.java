@@ -15,15 +15,16 @@ public record KanbanLimits(int maxBytes, int maxDepth, int maxFiles, int maxValu
     private static final int MIB = 1024 * 1024;
 
     /**
-     * The limits for sending over RabbitMQ, with a total of 1 MiB. The depth of 100 matches protobuf's parsers. 10,000
-     * files and 50,000 values keep the parsed objects within about ten times the body's size. 4,096 is the longest path
-     * on Linux.
+     * The limits for sending over RabbitMQ, with a total of 1 MiB. The depth of 100 matches protobuf's parsers. The
+     * limits of 10,000 files and 50,000 values keep the parsed objects within about ten times the body's size. The name
+     * length of 4,096 is that of the longest path on Linux.
      */
     public static final KanbanLimits STANDARD = new KanbanLimits(MIB, 100, 10_000, 50_000, MIB, 4_096);
 
     /**
-     * The limits for kanban from gRPC, and therefore for every receiver. A gRPC message has at most 4 MiB, as in
-     * aion-core. JSON escaping can double that size on RabbitMQ.
+     * The limits for kanban that are sent over gRPC. Every receiver applies these limits, because any kanban may come
+     * from gRPC. A gRPC message has at most 4 MiB, as in aion-core, AION's predecessor. JSON escaping can double that
+     * size on RabbitMQ.
      */
     public static final KanbanLimits GRPC = new KanbanLimits(8 * MIB, 100, 10_000, 200_000, 4 * MIB, 4_096);
 

@@ -21,7 +21,7 @@ final class ProtoCodec {
     /** 2^53, up to which a double represents every integer exactly. */
     private static final double MAX_EXACT_INTEGER = 9_007_199_254_740_992.0;
 
-    /** Protobuf allows 100 levels, one of which the enclosing request needs. */
+    /** The maximum nesting of protobuf messages. Protobuf allows 100 levels, and the enclosing request takes one. */
     private static final int MAX_NESTED = 99;
 
     private ProtoCodec() {}
@@ -34,7 +34,7 @@ final class ProtoCodec {
     private static StatusKanban message(byte[] body, KanbanLimits limits) {
         try {
             CodedInputStream in = CodedInputStream.newInstance(body);
-            // A level of metadata is three messages: the value, its struct, the struct's entry.
+            // Each level of metadata nests three messages: the value, its struct, and the struct's entry.
             in.setRecursionLimit(3 * limits.maxDepth() + 2);
             return StatusKanban.parseFrom(in);
         } catch (IOException e) {

@@ -75,7 +75,7 @@ final class ProtoScan {
         }
     }
 
-    /** Scans each nested message with the wanted field number, and skips all other fields. */
+    /** Scans each nested message that has the given field number, and skips all other fields. */
     private void fields(int wanted, Part part) throws IOException {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             if (WireFormat.getTagFieldNumber(tag) == wanted && isMessage(tag)) {
@@ -86,6 +86,7 @@ final class ProtoScan {
         }
     }
 
+    /** Runs the scanner on one nested message, which starts with its length. */
     private void scanNested(Part part) throws IOException {
         int outer = in.pushLimit(in.readRawVarint32());
         part.scan();

@@ -9,11 +9,12 @@ import java.util.regex.Pattern;
 
 /**
  * The W3C Trace Context of a kanban. The trace ID is the 32 digits of the flow ID, and the span ID is derived from the
- * kanban ID, so no header is needed. If the kanban has a {@code traceparent}, the flow joins that trace instead.
+ * kanban ID, so no header is needed. If the kanban has a {@code traceparent} header, the trace ID comes from that
+ * header instead.
  *
  * @param traceId 32 hexadecimal digits
  * @param spanId 16 hexadecimal digits, which identify the handler call that produced the kanban
- * @param parents the parent spans, starting with the one that determines the flow; empty for a root span
+ * @param parents the IDs of the parent spans; empty for a root span. The kanban belongs to the flow of the first parent
  * @param sampled whether the sender requests recording
  */
 public record TraceContext(String traceId, String spanId, List<String> parents, boolean sampled) {
@@ -30,7 +31,9 @@ public record TraceContext(String traceId, String spanId, List<String> parents, 
         parents = List.copyOf(parents);
     }
 
-    /** Returns the context for a trail. Ignores a malformed {@code traceparent}. */
+    /**
+     * Returns the context for a kanban's trail (its ID, origin and timing). Ignores a malformed {@code traceparent}.
+     */
     public static TraceContext of(Trail trail) {
         List<String> parents = new ArrayList<>(trail.parents().size());
         trail.parents().forEach(parent -> parents.add(span(parent)));
@@ -41,6 +44,7 @@ public record TraceContext(String traceId, String spanId, List<String> parents, 
         if (parents.isEmpty()) {
             parents.add(header.group(2));
         }
+        // The lowest bit of the flags means "sampled".
         boolean sampled = (Integer.parseInt(header.group(3), 16) & 1) == 1;
         return new TraceContext(header.group(1), span(trail.id()), parents, sampled);
     }
@@ -53,6 +57,7 @@ public record TraceContext(String traceId, String spanId, List<String> parents, 
     /** Derives a span ID from the second half of a kanban ID, which has enough random bits. */
     private static String span(String id) {
         String span = digits(id).substring(TRACE_DIGITS - SPAN_DIGITS);
+        // The standard forbids a span ID of all zeros.
         return span.equals("0".repeat(SPAN_DIGITS)) ? "0".repeat(SPAN_DIGITS - 1) + "1" : span;
     }
 

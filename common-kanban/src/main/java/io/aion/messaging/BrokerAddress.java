@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /**
  * The address of a RabbitMQ virtual host: {@code amqp://user:password@host:port/vhost}. An empty path means the virtual
- * host {@code /}. Messages never show the password. For {@code amqps://}, see {@link BrokerTls}.
+ * host {@code /}. Error messages never show the password. For {@code amqps://}, see {@link BrokerTls}.
  *
  * @param uri the address, with user, password and virtual host percent-encoded where needed
  */
@@ -19,8 +19,8 @@ public record BrokerAddress(String uri) {
     /** The timeout for connecting and for each command. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /**
-     * RabbitMQ 3.10's message size limit. A receiver must be able to consume any message that RabbitMQ has accepted, if
-     * only to move it to the dead-letter queue.
+     * RabbitMQ 3.10's message size limit. A receiver must be able to consume any message that RabbitMQ has accepted,
+     * even just to move it to the dead-letter queue.
      */
     private static final int MAX_BODY = 128 * 1024 * 1024;
 
@@ -98,6 +98,7 @@ public record BrokerAddress(String uri) {
         }
     }
 
+    /** Replaces the password, which lies between the first colon after the scheme and the last {@code @}. */
     private static String redact(String uri) {
         int at = uri.lastIndexOf('@');
         int scheme = uri.indexOf("://");

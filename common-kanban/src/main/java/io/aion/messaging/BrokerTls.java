@@ -58,7 +58,7 @@ public final class BrokerTls {
     }
 
     /**
-     * Returns a TLS context that trusts the address's CA file, or else the JVM's authorities.
+     * Returns a TLS context that trusts the address's CA file, or else the CAs that the JVM trusts.
      *
      * @param address an {@code amqps://} or {@code https://} address
      * @throws IOException if the file cannot be read or contains no certificate

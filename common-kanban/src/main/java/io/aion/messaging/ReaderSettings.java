@@ -6,22 +6,22 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a {@code KanbanReader}.
+ * The settings of a {@code KanbanReader}, which consumes one queue.
  *
  * @param maxPrefetch the maximum number of unacknowledged kanban, which may be redelivered after a crash. The default
- *     is 64, as in the gRPC gateway. With 32, a fast handler had to wait for the confirms of its outputs
+ *     is 64, as in AION's gRPC gateway. A lower value makes a fast handler wait for the confirms of its outputs
  * @param firstPrefetch has no effect, and remains for compatibility
  * @param deviceName the value to set as each kanban's {@code nextDeviceName}; empty leaves it unchanged
  * @param service the microservice to name in dead letters; empty derives it from the queue name
  * @param number the instance number; 0 derives it from the queue name
- * @param remembered the number of IDs to remember for dropping duplicates. The default of 10,000 takes about 1 MB, and
- *     far exceeds what a sender can resend
- * @param stopWait how long {@code KanbanReader.close()} waits for unsettled kanban
+ * @param remembered the number of recent kanban IDs to keep for dropping duplicates. The default of 10,000 takes about
+ *     1 MB, and far exceeds the number of kanban that a sender can resend
+ * @param stopWait how long {@code KanbanReader.close()} waits for delivered kanban to be acknowledged
  * @param longestPause the maximum pause between attempts to connect or to consume a missing queue
- * @param limits the limits beyond which a body moves to the dead-letter queue. They exceed a sender's limits, because a
- *     kanban from gRPC may have 4 MiB
- * @param folder the instance's folder. It receives the body of a dead kanban that RabbitMQ rejects after its size limit
- *     was lowered. With null, such a kanban stays in its queue
+ * @param limits the size limits beyond which a kanban moves to the dead-letter queue. They exceed a sender's limits,
+ *     because a kanban from gRPC may have 4 MiB
+ * @param folder the instance's data folder. If RabbitMQ rejects a dead letter as too large, for example after its size
+ *     limit was lowered, the body is saved there. With null, such a kanban stays in its queue
  */
 public record ReaderSettings(
         int maxPrefetch,

@@ -4,13 +4,13 @@ package io.aion.messaging;
  * The counters of a {@code KanbanReader} since it was opened.
  *
  * @param delivered kanban passed to the consumer
- * @param handled kanban settled successfully
+ * @param handled kanban that the consumer handled successfully
  * @param parked kanban moved to the dead-letter queue
  * @param duplicates duplicates that were acknowledged without delivery
  * @param repeated delivered kanban that were marked as redelivered
  * @param foreign delivered messages whose body was not a kanban
  * @param subscriptions subscriptions to the queue, including the first
- * @param inHand kanban that are currently delivered but not settled
+ * @param inHand kanban that are delivered, but not yet acknowledged, dead-lettered or requeued
  */
 public record ReaderStats(
         long delivered,

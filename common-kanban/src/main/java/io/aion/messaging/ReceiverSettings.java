@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param service the microservice's name
  * @param number the instance number, from 1
- * @param scale the number of instances. It is the highest {@code processNumber} that an output may have. With 0 for
- *     unknown, only {@code number} is allowed
+ * @param scale the number of instances. It is the highest {@code processNumber} that an output may have. 0 means
+ *     unknown, and allows only {@code number}
  * @param exchange the exchange for outputs; {@code after.<service>} by default
  * @param attempts how often the handler is called before a kanban moves to the dead-letter queue. The default of 5,
  *     with pauses from 0.1 s up to 5 s, bridges a short outage and blocks the queue for only a few seconds
  * @param firstPause the pause before the second attempt, which doubles for each further attempt
  * @param longestPause the maximum pause
  * @param maxOutputs the maximum number of outputs per kanban, which stay in memory until the handler returns
- * @param marks the folder that records which redelivered kanban is in the handler, so that a kanban that keeps crashing
- *     the process is dead-lettered. The state that the handler saves is in the sibling folder {@code .state}. With
- *     null, the supervisor must count crashes, and the handler has no state
+ * @param marks the folder for crash markers. A marker file counts how often the process crashed on one kanban, so that
+ *     the receiver can dead-letter that kanban. The handler's state is stored in the sibling folder {@code .state}.
+ *     With null, the receiver counts no crashes, and the handler has no state
  * @param reader the settings for consuming the queue
  */
 public record ReceiverSettings(

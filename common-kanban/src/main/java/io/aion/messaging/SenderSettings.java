@@ -6,8 +6,9 @@ import java.time.Duration;
 /**
  * The settings of a {@code KanbanSender}.
  *
- * @param inFlight the maximum number of unconfirmed kanban; fewer once they total 1 MiB. The default of 32 is enough
- *     for RabbitMQ to batch its work on a local connection, and limits the resends when a queue is full
+ * @param inFlight the maximum number of unconfirmed kanban; the sender also waits once their bodies total 1 MiB. The
+ *     default of 32 is enough for RabbitMQ to batch its work on a local connection, and limits the resends when a queue
+ *     is full
  * @param strictOrder whether to allow only one kanban in flight, so that a full queue or a lost connection cannot
  *     reorder them. This costs a round trip per kanban
  * @param waitForExchange whether to wait for a missing or unbound exchange instead of refusing the kanban. A
@@ -15,8 +16,8 @@ import java.time.Duration;
  * @param firstPause the pause before resending a kanban that a full queue has rejected. It grows tenfold with each
  *     retry, so a minute of retries sends 14 copies instead of hundreds
  * @param longestPause the maximum pause between resends, and between attempts to connect
- * @param widenAfter the number of consecutive confirms that restores full speed. After a full queue, the sender has
- *     only one kanban in flight until then
+ * @param widenAfter the number of consecutive confirms that restores full speed. After a full queue has rejected a
+ *     kanban, the sender sends one kanban at a time until it has this many confirms
  * @param closeWait how long {@code KanbanSender.close()} waits for confirms
  * @param limits the size limits beyond which a kanban is refused
  */

@@ -34,10 +34,12 @@ public interface Work {
     /** Returns the kanban's ID, origin and timing. */
     Trail trail();
 
-    /** Returns whether the message was not a kanban, so that its body appears in the metadata. */
+    /**
+     * Returns whether the message body was third-party data instead of a kanban. Such a body appears in the metadata.
+     */
     boolean foreign();
 
-    /** Returns whether the kanban may have been handled before. */
+    /** Returns whether this is a redelivery, so that the kanban may have been handled before. */
     boolean repeated();
 
     /** Returns the number of this attempt, starting at 1. */
@@ -65,7 +67,8 @@ public interface Work {
      * Schedules one call of the handler, in which {@link #timer()} returns the name. The timer replaces any with the
      * same name, and is stored with the state.
      *
-     * @throws KanbanRefused if the time is before 1970 or, during a timer call, is not later than that timer
+     * @throws KanbanRefused if the time is before 1970 or, during a timer call, is not later than the time of the timer
+     *     that fired
      */
     default void setTimer(String name, Instant time) {
         throw new UnsupportedOperationException("this Work has no timers; in a test, use Simulation");
@@ -95,19 +98,19 @@ public interface Work {
     byte[] payload(String name);
 
     /**
-     * Returns this kanban's payload references by name, which an output can forward. The next handler frees the
-     * forwarded payloads, and all others are freed when this kanban is handled.
+     * Returns this kanban's payload references by name, which an output can forward. A forwarded payload is freed after
+     * the next handler. All other payloads are freed when this kanban is handled.
      *
      * @throws PayloadGone if a reference is malformed
      */
     Map<String, PayloadReference> payloads();
 
     /**
-     * Adds an output, which is routed by its connection key after the handler returns. A handler without outputs leaves
-     * a {@code Receipt} in the log.
+     * Adds an output, which is routed by its connection key after the handler returns. If a handler adds no output,
+     * AION's log records only that the input was handled.
      *
-     * @throws KanbanRefused if the output exceeds 1 MiB or another limit, or its number is not an instance of this
-     *     microservice
+     * @throws KanbanRefused if the output exceeds 1 MiB or another limit, or its {@code processNumber} is not an
+     *     instance of this microservice
      * @throws IllegalStateException if there are too many outputs (1,000 by default), or the handler has already
      *     returned
      */

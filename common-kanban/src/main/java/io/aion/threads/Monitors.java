@@ -9,7 +9,9 @@ public final class Monitors {
 
     private Monitors() {}
 
-    /** Waits until the condition holds, at most this long, and returns whether it does. The caller holds the monitor. */
+    /**
+     * Waits up to the timeout until the condition holds, and returns whether it does. The caller must hold the monitor.
+     */
     public static boolean await(Object monitor, Duration limit, BooleanSupplier done) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!done.getAsBoolean()) {

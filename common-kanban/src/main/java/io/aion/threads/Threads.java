@@ -7,12 +7,12 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Starts the client's threads. The client is compiled for Java 17, and uses virtual threads where Java has them. */
+/** Starts the client's threads. The client is compiled for Java 17, and uses virtual threads from Java 24 on. */
 public final class Threads {
 
     /**
-     * Before Java 24, a virtual thread that blocks in {@code synchronized} pins its carrier thread, and a pod may have
-     * only one.
+     * Before Java 24, a virtual thread that blocks in {@code synchronized} pins its carrier thread. A pod with one CPU
+     * has only one carrier thread.
      */
     private static final int VIRTUAL_FROM = 24;
 
@@ -47,7 +47,10 @@ public final class Threads {
         }
     }
 
-    /** Waits for a thread to end, up to a limit or until the caller is interrupted. Returns false if it still runs. */
+    /**
+     * Waits for a thread to end, up to the timeout or until the caller is interrupted. Returns false if the thread
+     * still runs.
+     */
     public static boolean join(Thread thread, Duration limit) {
         untilInterrupted(() -> TimeUnit.NANOSECONDS.timedJoin(thread, limit.toNanos()));
         return !thread.isAlive();

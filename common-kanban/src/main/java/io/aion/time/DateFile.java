@@ -8,11 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Provides a trusted time for deleting old files, to programs that run too briefly to detect a wrong clock (see
- * {@link Dates}). A clock that is wrongly far ahead would make all files look old. The service data-sweeper stores the
- * trusted time every 10 minutes as a file's timestamp. In case it is not running, each cleanup also leaves a marker in
- * the folder that it cleans: an empty file with the current time. All clients follow
- * {@code clients/conformance/ages.json}.
+ * Provides a trusted time for deleting old files. A clock that is wrongly far ahead would make all files look old.
+ * {@link Dates} detects such a clock only in a long-running program, so this class serves programs that run briefly.
+ *
+ * <p>The time comes from the timestamps of two files. AION's service data-sweeper updates one every 10 minutes. In case
+ * that service is not running, each cleanup also leaves an empty marker file in the folder that it cleans. The clients
+ * in all languages follow the test cases in {@code clients/conformance/ages.json}.
  */
 public final class DateFile {
 
@@ -30,13 +31,13 @@ public final class DateFile {
     }
 
     /**
-     * Returns the later of the data-sweeper's time and the folder's marker, and renews the marker. A marker younger
-     * than 6 hours is neither used nor renewed, because a wrong clock may have written it.
+     * Returns the later of the data-sweeper's timestamp and the marker's timestamp, and renews the marker. A marker
+     * younger than 6 hours is neither used nor renewed, because a wrong clock may have written it.
      *
      * @param data the folder {@code AION_HOME/Data}
      * @param folder the folder being cleaned, which holds the marker
      * @param now the wall-clock time
-     * @return the epoch if no time is known
+     * @return the trusted time, or the epoch if no time is known
      */
     public static Instant believed(Path data, Path folder, Instant now) {
         Path marker = folder.resolve(MARKER);
@@ -64,8 +65,8 @@ public final class DateFile {
     }
 
     /**
-     * Returns a file's timestamp. Returns the epoch if the file is missing, or if the clock has been set back before
-     * it.
+     * Returns a file's timestamp. Returns the epoch if the file is missing, or if the timestamp is in the future
+     * because the clock was set back.
      */
     private static Instant modifiedTime(Path file, Instant now) {
         try {

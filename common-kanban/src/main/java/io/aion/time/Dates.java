@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * everything old at once. Such a jump is therefore trusted only after {@link #DOUBT}, which gives a time server or an
  * operator time to correct it. Until then, the trusted time advances with the monotonic clock.
  *
- * <p>A jump shows as a change of the offset between the wall clock and the monotonic ("steady") clock. A change
- * backwards is trusted immediately. Not thread-safe.
+ * <p>A jump shows as a change of the offset between the wall clock and the monotonic clock. A jump backwards is trusted
+ * immediately. Not thread-safe.
  */
 public final class Dates {
 
-    /** Only a change of more than this counts as a jump, so a device that was switched off overnight sees none. */
+    /** Only a larger change counts as a jump, so that switching a device off overnight does not look like a jump. */
     static final Duration JUMP = Duration.ofDays(1);
     /**
      * How long a jump must persist to be trusted. Only running time counts, because a clock is not corrected while the
@@ -29,7 +29,10 @@ public final class Dates {
      */
     public static final Instant FIRST = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** Whether a clock that was reset to before {@link #FIRST} is trusted as soon as it shows its former time again. */
+    /**
+     * Whether to trust the clock immediately if it falls back to before {@link #FIRST}, as after a reset, and then
+     * returns to its former time.
+     */
     private final boolean trustRecovery;
 
     /** The trusted time minus the monotonic time; null while no time is known. */
@@ -37,20 +40,23 @@ public final class Dates {
     /** The wall-clock time minus the monotonic time after a jump that is not trusted yet; null without such a jump. */
     private @Nullable Duration suspectOffset;
 
+    /** A jump that the previous run did not yet trust; null if there is none. */
     private @Nullable Doubt previousJump;
-    /** The trusted offset from the monotonic clock before the wall clock was set back, at {@link #setBackAt}. */
+    /** The trusted offset before the wall clock was set back; null if it was not set back. */
     private @Nullable Duration earlierOffset;
 
+    /** The monotonic time at which the wall clock was set back. */
     private Instant setBackAt = Instant.MIN;
+    /** The monotonic time from which the untrusted jump is timed. */
     private Instant suspectSince = Instant.MIN;
     private Instant jumped = Instant.MIN;
 
     /**
      * The trusted time.
      *
-     * @param date the reference time for ages
-     * @param jumped the wall-clock time of an untrusted jump; empty if the wall clock is trusted
-     * @param stood how long the jump has persisted; zero without one
+     * @param date the reference time for computing ages
+     * @param jumped the wall-clock time right after an untrusted jump; empty if the wall clock is trusted
+     * @param stood how long the jump has persisted; zero without a jump
      */
     public record Believed(Instant date, Optional<Instant> jumped, Duration stood) {}
 
@@ -73,10 +79,10 @@ public final class Dates {
     }
 
     /**
-     * Creates an instance that continues to time an earlier jump. Otherwise a device that never runs for 6 hours would
-     * never trust its clock after a week off.
+     * Creates an instance that continues to time a jump from the previous run. A week without power looks like a jump.
+     * Without this carry-over, a device that never runs for 6 hours at a time would never trust its clock again.
      *
-     * @param doubt applies only if the wall clock is within a day of its date
+     * @param doubt the previous run's jump; ignored unless the wall clock is within a day of the end of that run
      */
     public Dates(Optional<Instant> last, Optional<Doubt> doubt, Instant steady) {
         this(last, doubt, steady, false);
@@ -89,16 +95,16 @@ public final class Dates {
     }
 
     /**
-     * Creates an instance for data dated from {@link #FIRST} on. It immediately trusts a clock that recovers from being
-     * unset. Do not use it for data written while the clock was unset, which would appear decades old. See
-     * {@link #Dates(Optional, Optional, Instant)} for the parameters.
+     * Creates an instance for data that is dated {@link #FIRST} or later. This instance immediately trusts a clock that
+     * was unset and returns to its former time. Do not use it for data that was written while the clock was unset,
+     * because that data would appear decades old. See {@link #Dates(Optional, Optional, Instant)} for the parameters.
      */
     public static Dates fromFirstOn(Optional<Instant> last, Optional<Doubt> doubt, Instant steady) {
         return new Dates(last, doubt, steady, true);
     }
 
     /**
-     * Returns the trusted time.
+     * Records the current readings of both clocks, and returns the trusted time.
      *
      * @param steady the current time on the monotonic clock that was passed to the constructor
      */
@@ -106,6 +112,7 @@ public final class Dates {
         Duration offset = Duration.between(steady, wall);
         followSetBack(wall, offset, steady);
         if (trustedOffset == null || offset.minus(trustedOffset).compareTo(JUMP) <= 0) {
+            // No forward jump: trust the wall clock.
             trustedOffset = offset;
             suspectOffset = null;
             // A device without a battery starts each run in 1970, so keep the previous run's jump until the clock is
@@ -118,6 +125,7 @@ public final class Dates {
             previousJump = null;
             jumped = wall;
         } else if (Duration.between(suspectSince, steady).compareTo(DOUBT) >= 0) {
+            // The jump has outlasted the grace period, so trust it.
             trustedOffset = offset;
             suspectOffset = null;
         }
@@ -132,7 +140,7 @@ public final class Dates {
         if (!trustRecovery && wall.isBefore(FIRST)) {
             earlierOffset = null;
         } else if (trustedOffset != null && trustedOffset.minus(offset).compareTo(JUMP) > 0) {
-            // The clock was set back. Remember the latest setting that it had before.
+            // The clock was set back. If that happens repeatedly, remember the largest earlier offset.
             earlierOffset =
                     earlierOffset == null || trustedOffset.compareTo(earlierOffset) > 0 ? trustedOffset : earlierOffset;
             setBackAt = steady;
@@ -141,7 +149,7 @@ public final class Dates {
             trustedOffset = earlierOffset;
             earlierOffset = null;
         } else if (!wall.isBefore(FIRST) && Duration.between(setBackAt, steady).compareTo(DOUBT) >= 0) {
-            // The change has persisted, so the earlier time was the wrong one.
+            // The clock has stayed set back for the grace period, so the earlier time was the wrong one.
             earlierOffset = null;
         }
     }

@@ -1,10 +1,14 @@
 package io.aion.time;
 
-/** The length up to which both the service broker and the client treat a microservice's {@code cycle} as short. */
+/**
+ * Defines which cycles are short. A microservice's {@code cycle} is the period within which it must handle each kanban.
+ * AION's service broker and the client both use low-latency settings for a short cycle.
+ */
 public final class ShortCycle {
 
     /**
-     * The limit in microseconds. Below it, waking a thread or waiting for a core takes a significant part of a cycle.
+     * The longest cycle that counts as short. In such a cycle, waking a thread or waiting for a CPU core takes a
+     * significant part of the time.
      */
     public static final long MICROS = 10_000;
 

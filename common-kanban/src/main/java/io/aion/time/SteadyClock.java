@@ -43,7 +43,7 @@ public final class SteadyClock {
 
     /** Returns a function that converts monotonic instants to wall-clock times, using the current clock setting. */
     public UnaryOperator<Instant> dates() {
-        // Round the offset, so that repeated conversions give the same result.
+        // Round the offset to 100 ms, so that repeated conversions give the same result.
         long shift = Math.round(Duration.between(now(), wall.instant()).toMillis() / 100.0) * 100;
         return moment -> moment.plusMillis(shift);
     }

@@ -41,6 +41,7 @@ public record FinishedKey(String connectionKey, int number, String device) {
     }
 
     private static int number(String text) {
+        // At most nine digits always fit an int.
         boolean digits = !text.isEmpty() && text.length() <= 9;
         for (int i = 0; digits && i < text.length(); i++) {
             digits = text.charAt(i) >= '0' && text.charAt(i) <= '9';

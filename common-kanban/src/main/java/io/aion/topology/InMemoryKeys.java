@@ -72,9 +72,7 @@ public record InMemoryKeys(Map<String, Boolean> entries) {
         return !entries.isEmpty();
     }
 
-    /**
-     * Returns whether an output with this routing key is sent in memory. An output that names another device never is.
-     */
+    /** Returns whether an output with this routing key is sent in memory. An output for another device never is. */
     public boolean covers(String routingKey) {
         return applies()
                 && FinishedKey.read(routingKey)

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * the characters {@code .}, {@code *}, {@code #} and {@code %} are percent-encoded.
  *
  * <p>A microservice publishes to its exchange {@code after.<service>}. From there, a kanban goes to the log, and
- * through {@code route.<service>} to each receiver's queue {@code before.<service>.<NNN>}. AION's service broker
- * declares these from services.yml.
+ * through the exchange {@code route.<service>} to each receiver's queue {@code before.<service>.<NNN>}. AION's service
+ * broker declares these from services.yml.
  *
  * <p>A batch is one message with many kanban. A batch of machine readings goes to receivers through {@link #BATCHES}. A
  * batch of log copies has the {@link #batchKey}, and goes only to the log.
@@ -47,7 +47,10 @@ public final class Names {
     private static final String INTAKE_MARK = "%next";
 
     private static final String DEFAULT_SUFFIX = ".default";
-    /** With a number, this and the next two prefixes yield three-word keys, which no kanban's routing key can equal. */
+    /**
+     * With an instance number, this prefix and the next two form keys of three words. A kanban's routing key has two or
+     * four words, so the keys cannot collide.
+     */
     private static final String RECEIPT_PREFIX = "kanban.receipt.";
 
     private static final String PROGRESS_PREFIX = "kanban.progress.";
@@ -58,7 +61,7 @@ public final class Names {
 
     /** The suffix of a {@link #secondQueue}. */
     public static final String SECOND_SUFFIX = ".next";
-    /** The suffix of the temporary queue in which a backlog of batches becomes single kanban. */
+    /** The suffix of the temporary queue into which a backlog of batches is unpacked as single kanban. */
     public static final String UNPACKED_SUFFIX = ".unpacked";
 
     /**
@@ -102,7 +105,8 @@ public final class Names {
 
     /**
      * Returns an instance's temporary queue, {@code before.<service>.<NNN>.next}. It collects new kanban while the
-     * input queue is recreated with another type. The service broker then moves them back and deletes it.
+     * input queue is recreated with another type. The service broker then moves these kanban to the input queue, and
+     * deletes the temporary queue.
      */
     public static String secondQueue(String service, int number) {
         return beforeQueue(service, number) + SECOND_SUFFIX;
@@ -124,8 +128,9 @@ public final class Names {
      * Returns the queue that takes new kanban while the given queue has a {@link #spill}: {@code before.a.001.next} for
      * {@code before.a.001}, and {@code device.d%next.a.001} for {@code device.d.a.001}.
      *
-     * <p>These names make a downgrade safe. An older release mistakes them for a {@link #secondQueue} or a removed
-     * device's queue, and unbinds them. An unknown queue would stay bound, and block senders when full.
+     * <p>These names make a downgrade safe. An older release takes such a queue for a {@link #secondQueue} or for the
+     * queue of a removed device, and unbinds it. That release would leave a queue with an unknown name bound, and the
+     * queue would block senders once it is full.
      */
     public static String intake(String queue) {
         int end = (queue + ".").indexOf('.', DEVICE_PREFIX.length());
@@ -145,8 +150,8 @@ public final class Names {
     }
 
     /**
-     * Returns the outgoing queue for a priority. Urgent kanban have their own, because RabbitMQ 3.10's quorum queues
-     * lack priorities.
+     * Returns the outgoing queue for a priority. Urgent kanban have their own queue, because RabbitMQ 3.10's quorum
+     * queues lack priorities.
      */
     public static String deviceQueue(String device, String service, int number, boolean urgent) {
         return deviceQueue(device, service, number) + (urgent ? URGENT_SUFFIX : "");
@@ -164,7 +169,10 @@ public final class Names {
                 : "";
     }
 
-    /** Returns the queue through which a client that publishes by queue name enters the flow. */
+    /**
+     * Returns the queue {@code to.<service>.<NNN>}. An instance that can publish only by queue name sends its outputs
+     * there, and RabbitMQ forwards them to the exchange {@code after.<service>}.
+     */
     public static String toQueue(String service, int number) {
         return TO_PREFIX + escape(service) + "." + padded(number);
     }
@@ -249,8 +257,8 @@ public final class Names {
      * @param number the instance number, from 1; 0 if unknown
      */
     public record Instance(String service, int number) {
-        // The generated methods are slow with only the C1 compiler, and the live status calls them a dozen times per
-        // kanban.
+        // These methods are handwritten, because a record's generated ones are slow in a JVM that uses only the C1
+        // compiler. AION's live status calls them a dozen times per kanban.
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Instance that && number == that.number && service.equals(that.service);

@@ -6,8 +6,9 @@ public final class Numbers {
     private Numbers() {}
 
     /**
-     * Applies {@code pattern: n}, the default for a route in services.yml: keeps the number if the target has such an
-     * instance, and otherwise wraps around.
+     * Returns the number of the receiving instance under {@code pattern: n}, the default for a route in services.yml.
+     * It is the sender's number if the target has such an instance, and otherwise wraps around. With 2 target
+     * instances, the senders 1, 2 and 3 map to 1, 2 and 1.
      *
      * @param number the sender's number, from 1
      * @param scale the number of target instances, at least 1

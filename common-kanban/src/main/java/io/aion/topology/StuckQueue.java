@@ -1,16 +1,16 @@
 package io.aion.topology;
 
 /**
- * A queue whose kanban are not being handled, or whose instance reports an outage. The board detects it, and the
- * service broker adds whether the instance is running.
+ * A queue whose kanban are not being handled, or whose instance reports an outage. AION's live status detects such a
+ * queue, and the service broker adds whether the instance is running.
  *
  * @param idleMs the time since the last handled kanban or progress report, or the duration of the outage
  * @param limitMs how long the instance may take for one kanban
- * @param waiting the kanban in the queue, including {@code held}
- * @param held the kanban that the instance has received but not acknowledged
+ * @param waiting the number of kanban in the queue, including {@code held}
+ * @param held the number of kanban that the instance has received but not acknowledged
  * @param kanban the ID of the oldest kanban; empty if unknown
- * @param flow the flow of that kanban; empty if unknown
- * @param outage the instance's description of the outage of its remote system; empty without one
+ * @param flow the flow ID of that kanban; empty if unknown
+ * @param outage the instance's description of the outage of its remote system; empty if there is no outage
  */
 public record StuckQueue(
         String service,
@@ -23,7 +23,10 @@ public record StuckQueue(
         String flow,
         String outage) {
 
-    /** The prefix of a rule's outage text. The cause and the fix follow. */
+    /**
+     * The prefix of the outage text of a rule, which is a built-in microservice that only computes. The rest of the
+     * text gives the cause and the fix.
+     */
     public static final String CANT_JUDGE = "can't judge: ";
     /** The outage text of a rule that is blocked by a full queue. Only the service broker knows which queue. */
     public static final String NEXT_FULL = "the queue of a next microservice is full";

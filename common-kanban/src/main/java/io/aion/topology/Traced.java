@@ -5,15 +5,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The route of a message that a microservice with {@code traced: yes} sends to a queue that it names itself. AION
- * records such messages in its kanban log.
+ * The route of a traced message. A microservice with {@code traced: yes} sends messages to queues of its own choice,
+ * and AION records these messages in its kanban log.
  *
  * <p>For that purpose, the microservice publishes to an intermediate queue, the <em>bridge</em>
- * {@code to.<service>.<NNN>.<target>}. RabbitMQ forwards the message to {@link #EXCHANGE}, with that name as the
- * routing key. The exchange delivers it to the target queue, and a copy to the log.
+ * {@code to.<service>.<NNN>.<target>}. RabbitMQ forwards the message to {@link #EXCHANGE}, with the bridge's name as
+ * the routing key. The exchange delivers it to the target queue, and a copy to the log.
  *
  * <p>If the target is in another virtual host, the log copy first waits there in the queue {@link #copies}. The service
- * broker relays it to AION's own virtual host, and appends the other host's name to its routing key.
+ * broker relays it to AION's own virtual host, and appends the other virtual host's name to the copy's routing key.
  *
  * @param service the sending microservice
  * @param number the instance number, from 1
@@ -37,7 +37,10 @@ public record Traced(String service, int number, String target, String virtualHo
     private static final Pattern KEY =
             Pattern.compile(Pattern.quote(Names.TO_PREFIX) + WORD + "\\.(\\d{3,9})\\." + WORD + "(?:\\." + WORD + ")?");
 
-    /** Returns the queue in another virtual host that collects log copies for the AION with the given virtual host. */
+    /**
+     * Returns the name of the queue in another virtual host that collects log copies. The name includes AION's own
+     * virtual host, to which the copies are relayed.
+     */
     public static String copies(String ownVirtualHost) {
         return EXCHANGE + "." + Names.escape(ownVirtualHost);
     }

@@ -16,7 +16,7 @@ public final class AckBatch {
 
     private AckBatch() {}
 
-    /** Runs the steps as one batch of this thread. */
+    /** Runs the action as one batch on this thread, and then runs the tasks that the action has deferred. */
     public static void run(Runnable steps) {
         AckBatch batch = new AckBatch();
         CURRENT.set(batch);

@@ -28,20 +28,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection to RabbitMQ that reconnects until it is closed. Senders and readers can share it; each has its own channel and
- * recovers it. Use one connection to send and another to receive: RabbitMQ throttles a connection that sends too fast as a whole,
- * including its acknowledgements.
+ * A connection to RabbitMQ that reconnects until it is closed. Senders and readers can share a connection, and each of
+ * them opens and recovers its own channel.
+ *
+ * <p>Use one connection to send and another to receive. If a client publishes too fast, RabbitMQ throttles the whole
+ * connection, including its acknowledgements.
  */
 public final class BrokerConnection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerConnection.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    /** RabbitMQ restarts in 3 to 6 s, so a longer pause would noticeably extend the outage. */
+    /** RabbitMQ restarts in 3 to 6 s, so a longer backoff would noticeably extend the outage. */
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
-    /** How long to wait for the answer to a close. Nothing depends on it, and a hung RabbitMQ never sends it. */
+    /**
+     * How long to wait for RabbitMQ to confirm that the connection is closed. Nothing depends on that reply, and a hung
+     * RabbitMQ never sends it.
+     */
     private static final int CLOSE_MILLIS = 1_000;
-    /** How long to wait for a channel to close. RabbitMQ has received its acknowledgements by then. */
+    /** How long to wait for a channel to close. RabbitMQ has received the channel's acknowledgements by then. */
     private static final Duration CHANNEL_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int IDLE_SECONDS = 60;
@@ -88,7 +93,8 @@ public final class BrokerConnection implements AutoCloseable {
                         TimeUnit.SECONDS,
                         new SynchronousQueue<>(),
                         Threads.daemons("kanban-" + name + "-"),
-                        // Discards only after close(), when a late connection may still notify its consumers.
+                        // The pool rejects tasks only after close(). A connection that opens late may still notify its
+                        // consumers then.
                         new ThreadPoolExecutor.DiscardPolicy()));
     }
 
@@ -123,7 +129,7 @@ public final class BrokerConnection implements AutoCloseable {
         return current.isOpen();
     }
 
-    /** Returns the storage for the unsettled message bodies of this connection's readers. */
+    /** Returns the storage for the message bodies that this connection's readers have not yet acknowledged. */
     public Spool spool() {
         return spool;
     }
@@ -212,8 +218,8 @@ public final class BrokerConnection implements AutoCloseable {
             connection.abort(CLOSE_MILLIS);
             return;
         }
-        // Add this listener last. If the connection is already lost, the listener runs immediately, and needs to find
-        // the connection in "current".
+        // Add this listener last. If the connection is already lost, the listener runs immediately, and it ignores a
+        // connection that is not yet registered as the current one.
         connection.addShutdownListener(cause -> onLost(connection, cause));
     }
 
@@ -258,6 +264,7 @@ public final class BrokerConnection implements AutoCloseable {
             CompletableFuture.runAsync(() -> abort(channel), task -> Threads.start("close-channel", task))
                     .get(CHANNEL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
+            // Abort with a timeout of 1 ms, that is, without waiting for RabbitMQ.
             channel.getConnection().abort(1);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens a new channel for its user whenever the last one is lost, with backoff, until it is stopped. */
+/** Keeps a sender or reader supplied with a channel. Whenever the channel is lost, opens a new one after a backoff. */
 public final class ChannelRecovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChannelRecovery.class);
@@ -40,14 +40,14 @@ public final class ChannelRecovery {
         this.backoff = backoff;
     }
 
-    /** Starts on a new thread with this name, and returns at once. */
+    /** Starts the recovery on a new thread, and returns immediately. */
     public static ChannelRecovery start(String name, BrokerConnection connection, Backoff backoff, User user) {
         ChannelRecovery recovery = new ChannelRecovery(connection, user, backoff);
         Threads.start(name, recovery::reopenUntilStopped);
         return recovery;
     }
 
-    /** Opens no further channel. The user closes the current one. */
+    /** Stops opening channels. The {@link User} must close the current channel. */
     public void stop() {
         stop.countDown();
     }
@@ -76,8 +76,8 @@ public final class ChannelRecovery {
     }
 
     /**
-     * Opens a channel and lets the user work with it until it is lost. Returns the failure to report, or an empty
-     * string.
+     * Opens a channel and passes it to the {@link User} until the channel is lost. Returns the failure to report, or an
+     * empty string.
      */
     private String use(Connection current, long epoch) throws InterruptedException {
         Channel channel = null;

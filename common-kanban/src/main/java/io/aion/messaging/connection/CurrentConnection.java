@@ -10,7 +10,7 @@ final class CurrentConnection {
 
     private @Nullable Connection current;
     private String fault = "not connected yet";
-    /** RabbitMQ's resource alarm; empty without one. */
+    /** The description of RabbitMQ's resource alarm (low memory or disk); empty if there is no alarm. */
     private String alarm = "";
 
     private boolean closed;
@@ -50,6 +50,7 @@ final class CurrentConnection {
         return true;
     }
 
+    /** Records why the last attempt to connect has failed. */
     synchronized void fault(String reason) {
         fault = reason;
     }
@@ -67,7 +68,7 @@ final class CurrentConnection {
         return last;
     }
 
-    /** Waits for a connection indefinitely. Returns null if this is closed. */
+    /** Waits indefinitely for a connection. Returns null if this holder is closed. */
     synchronized @Nullable Connection await() throws InterruptedException {
         while (current == null && !closed) {
             wait();
@@ -75,14 +76,14 @@ final class CurrentConnection {
         return current;
     }
 
-    /** Waits until this connection is lost or closed. */
+    /** Waits until the given connection is lost or closed. */
     synchronized void awaitLost(Connection connection) throws InterruptedException {
         while (current == connection) {
             wait();
         }
     }
 
-    /** Waits this long, or until this is closed. */
+    /** Waits for the given time, or until this holder is closed. */
     synchronized void pause(Duration pause) throws InterruptedException {
         Monitors.await(this, pause, () -> closed);
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads queue depths with passive declarations. RabbitMQ reports "no messages, no consumers" for an empty queue, but
- * also for a quorum queue that has no leader or does not respond within 250 ms. This class trusts that result only if
- * it came quickly, on a connection that is not new.
+ * also for a quorum queue that has no leader or does not respond within 250 ms. {@link #read} therefore trusts that
+ * result only if it came quickly, on a connection that is not new.
  *
  * <p>Code that stops, moves or deletes something because a queue is empty needs a second check, such as {@link #left}.
  * Not thread-safe.
@@ -56,7 +56,7 @@ public final class QueueDepths {
     }
 
     /**
-     * Reads a queue; empty if its depth is unknown.
+     * Returns a queue's depth, or empty if RabbitMQ's reply cannot be trusted.
      *
      * @throws IOException if the queue does not exist, which closes the channel, or if RabbitMQ can't be reached
      */
@@ -84,8 +84,8 @@ public final class QueueDepths {
     }
 
     /**
-     * Returns the number of waiting kanban in a queue that this channel consumes. A real response counts at least this
-     * consumer, so the result is empty if RabbitMQ reports none.
+     * Returns the number of waiting kanban in a queue that this channel consumes. Returns empty if RabbitMQ reports no
+     * consumer: a responsive queue would have counted at least this channel's consumer.
      *
      * @throws IOException as for {@link #read}
      */

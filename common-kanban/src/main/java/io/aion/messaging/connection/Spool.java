@@ -25,8 +25,8 @@ public final class Spool {
     private static final int SMALL = 1 << 10;
 
     /**
-     * The size at which a new file is started. A file is freed only with its last body, so a lasting backlog must
-     * rotate files.
+     * The size at which a new file is started. A file's disk space is freed only when all its bodies are released. With
+     * a single file, a lasting backlog would make that file grow forever.
      */
     private static final long FILE_BYTES = 8 << 20;
 
@@ -77,7 +77,9 @@ public final class Spool {
         /** Frees the storage. The body must not be read afterwards. */
         default void release() {}
 
-        /** Releases a body that another thread may still be reading. The garbage collector closes its file. */
+        /**
+         * Gives up a body that another thread may still be reading. Its file stays open until it is garbage-collected.
+         */
         default void abandon() {}
 
         /** Returns the bytes and releases the body. */
@@ -138,6 +140,8 @@ public final class Spool {
             try {
                 content = new RandomAccessFile(path.toFile(), "rw");
             } finally {
+                // The open file stays usable, and the system frees its space when the file is closed or the process
+                // dies.
                 Files.delete(path);
             }
         }

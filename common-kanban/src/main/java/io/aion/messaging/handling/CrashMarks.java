@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records in a file which kanban is in the handler, so that the next process knows which one crashed the last. Only redelivered
- * kanban get a file, so the usual kanban costs nothing.
+ * Records in a file which kanban is in the handler, so that the next process knows which kanban crashed the previous
+ * process. Only redelivered kanban get such a mark, so a first delivery costs nothing.
  */
 final class CrashMarks {
 
@@ -35,7 +35,7 @@ final class CrashMarks {
         try {
             Files.createDirectories(folder);
             Path mark = markFile(folder, id);
-            // The first delivery left no mark, but it failed too: this is a redelivery.
+            // Add 1 for the previous delivery: it did not complete, or this kanban would not have been redelivered.
             int crashes = count(mark) + 1;
             Files.writeString(mark, Integer.toString(crashes));
             return crashes;
@@ -45,7 +45,7 @@ final class CrashMarks {
         }
     }
 
-    /** Removes the mark: the handler has returned, or the process is asked to stop. */
+    /** Removes the mark. Call this when the handler has returned, or when the process is asked to stop. */
     void end(String id) {
         if (folder != null) {
             try {

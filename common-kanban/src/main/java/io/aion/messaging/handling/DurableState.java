@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects a receiver to the handler's stored values and timers. The changes of a handler call are committed to a
- * journal together with its outputs, before those are published. After a crash, the receiver therefore resends the
- * unconfirmed outputs instead of calling the handler again.
+ * journal together with the call's outputs, before the outputs are published. After a crash, the receiver therefore
+ * resends the unconfirmed outputs instead of calling the handler again.
  */
 final class DurableState {
 
     /**
      * Unconfirmed outputs that an earlier process has stored.
      *
-     * @param parent represents the input kanban
+     * @param parent a stand-in for the input kanban that produced the outputs
      * @param entered when the handler started, in epoch microseconds
-     * @param left when the handler returned
+     * @param left when the handler returned, in epoch microseconds
      */
     record Resend(QueueDelivery parent, List<HandlerAttempt.Output> outputs, long entered, long left) {}
 
@@ -49,8 +49,8 @@ final class DurableState {
     private final boolean dryRun =
             !Objects.requireNonNullElse(System.getenv("AION_TRIAL"), "").isBlank();
     /**
-     * True until the first commit. Until then, a timer call is flagged as a redelivery, because it may have crashed the
-     * previous process.
+     * True until the first commit. Until then, a timer call is flagged as a redelivery, because that call may have
+     * crashed the previous process.
      */
     private boolean restarted = true;
 

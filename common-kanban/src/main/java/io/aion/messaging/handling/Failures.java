@@ -18,7 +18,8 @@ final class Failures {
     private Failures() {}
 
     /**
-     * Returns the exception with the innermost frames of the user's code, or else with its top frame.
+     * Returns the exception's class and message, followed by the innermost stack frames of the user's code. Without
+     * such frames, it appends the top frame.
      *
      * @param caller the class that called the handler
      */
@@ -34,7 +35,10 @@ final class Failures {
                 + (location.isEmpty() ? "" : " at " + location);
     }
 
-    /** Selects the user's frames, which are assumed to share the handler's package prefix. */
+    /**
+     * Selects the user's frames. These are the frames with the same package prefix as the handler, which is the
+     * outermost frame outside the frameworks.
+     */
     private static List<StackTraceElement> userFrames(Throwable failure, Class<?> caller) {
         List<StackTraceElement> frames = Arrays.stream(failure.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().equals(caller.getName()))

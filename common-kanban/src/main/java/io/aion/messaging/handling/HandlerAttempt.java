@@ -33,8 +33,8 @@ final class HandlerAttempt implements Work {
      * An output. It is encoded immediately, so that {@code finish} can reject it while the handler is running.
      *
      * @param brings the new payloads (binary attachments) to write before sending; null for none
-     * @param handsOn the output's unparsed payload references, which keep forwarded payloads from being freed; null if
-     *     the input or the output has no payloads
+     * @param handsOn the output's unparsed payload references. An input payload that they name is forwarded, and must
+     *     not be freed. Null if the input or the output has no payloads
      */
     record Output(
             Target target,
@@ -51,7 +51,6 @@ final class HandlerAttempt implements Work {
     private final ProgressSender progress;
     private final Payloads payloads;
     private final Supplier<Map<String, String>> entries;
-    /** Whether the input kanban has payloads. */
     private final boolean hasPayloads;
 
     private final List<Output> finished = new ArrayList<>(1);
@@ -151,8 +150,8 @@ final class HandlerAttempt implements Work {
     /**
      * Returns the state changes to commit, or null if the handler has not used the state and this is not a timer call.
      *
-     * @param timerCall whether this call is for a stored timer, which the changes remove unless the handler has set it
-     *     again
+     * @param timerCall whether a stored timer triggered this call. The changes then remove that timer, unless the
+     *     handler has set it again
      */
     @Nullable
     JournalRecord changes(boolean timerCall) {
@@ -215,9 +214,9 @@ final class HandlerAttempt implements Work {
     }
 
     /**
-     * Accepts no further output, and writes the new payloads.
+     * Stops accepting outputs, and writes the new payloads.
      *
-     * @throws RuntimeException if one can't be written; the others are then removed
+     * @throws RuntimeException if a payload cannot be written. The payloads written so far are then deleted
      */
     void writePayloads() {
         returned = true;

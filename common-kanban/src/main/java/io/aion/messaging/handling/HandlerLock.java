@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class HandlerLock {
 
-    /** The lock is fair, because each reconnect can add a thread that waits with the next kanban. */
+    /**
+     * The lock is fair, which keeps the kanban in order: each reconnect can add a thread that waits with a later
+     * kanban.
+     */
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private volatile @Nullable Thread owner;

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether to retry a handler that has thrown.
  *
- * @param stopping ends a pause early
- * @param caller the class that calls the handler; error messages omit the stack from there on
+ * @param stopping counted down at shutdown, which ends a pause between attempts early
+ * @param caller the class that calls the handler. Error messages omit its stack frame and those of its callers
  */
 record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLatch stopping, Class<?> caller) {
 

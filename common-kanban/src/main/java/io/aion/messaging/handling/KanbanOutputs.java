@@ -10,7 +10,10 @@ import io.aion.messaging.message.Target;
 import io.aion.messaging.sending.KanbanSender;
 import java.util.List;
 
-/** Derives the instance number, target and trail of a handler's output. Uses no clock and no I/O. */
+/**
+ * Derives the instance number, target and trail (ID, origin and timing) of a handler's output. Uses no clock and no
+ * I/O.
+ */
 public final class KanbanOutputs {
 
     private final ReceiverSettings settings;
@@ -21,7 +24,8 @@ public final class KanbanOutputs {
     }
 
     /**
-     * Returns the kanban as it would be sent. Throws {@link KanbanRefused} for an invalid number, key, size or value.
+     * Validates an output, and returns it as it would be sent. Throws {@link KanbanRefused} for an invalid instance
+     * number, connection key, size or value.
      */
     public Kanban checked(Kanban output) {
         Kanban numbered = assignNumber(output);
@@ -37,8 +41,8 @@ public final class KanbanOutputs {
     }
 
     /**
-     * Returns the output's target. Rejects an unknown number, which has no binding and would silently take the default
-     * route.
+     * Returns the output's exchange and routing key. Rejects a {@code processNumber} that no instance has. RabbitMQ has
+     * no binding for such a number, so the output would silently take the default route.
      */
     Target target(Kanban output) {
         int number = output.processNumber();
@@ -54,12 +58,11 @@ public final class KanbanOutputs {
     }
 
     /**
-     * Returns an output's trail (its ID, origin and timing), without a send time. The ID is the same each time the same
-     * input is handled.
+     * Returns an output's trail, without a send time. The ID is the same each time the same input is handled.
      *
      * @param ordinal the zero-based index of the output
      * @param entered when the handler started, in epoch microseconds
-     * @param left when the handler returned
+     * @param left when the handler returned, in epoch microseconds
      */
     Trail trail(Trail parent, int ordinal, long entered, long left) {
         return new Trail(

@@ -32,11 +32,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Calls a handler for each kanban of a queue, in order, and publishes its outputs. It acknowledges a kanban when the
- * outputs are confirmed; meanwhile the handler works on the next one. A kanban without an output leaves a
- * {@link Receipt} in the log. Timers that the handler has set call it too, but never concurrently.
+ * outputs are confirmed; meanwhile the handler works on the next one. For a kanban without an output, it sends a
+ * {@link Receipt}, which records in AION's log that the kanban was handled. It also calls the handler when one of the
+ * handler's timers is due. Calls are never concurrent.
  *
- * <p>If the handler throws, it is retried without requeueing, which would break the order. After the last attempt, the
- * kanban moves to the dead-letter queue with the reason.
+ * <p>If the handler throws, the receiver calls it again. The kanban is not requeued, because that would break the
+ * order. After the last attempt, the kanban moves to the dead-letter queue with the reason.
  *
  * <p>The handler's stored values and timers form its {@link DurableState}. Changes to that state are committed together
  * with the outputs, so after a crash the receiver resends those outputs instead of calling the handler again.
@@ -47,7 +48,6 @@ public final class KanbanReceiver implements AutoCloseable {
     private static final Duration INTERRUPT_WAIT = Duration.ofSeconds(2);
     /** How long a timer is delayed, so that an earlier kanban that is still in transit comes first. */
     private static final Duration TIMER_DELAY = Duration.ofSeconds(1);
-    /** The interval for checking timers. */
     private static final long TICK_MILLIS = 200;
 
     private final OutputSender sender;
@@ -121,8 +121,8 @@ public final class KanbanReceiver implements AutoCloseable {
     }
 
     /**
-     * Starts a receiver like the other {@code open}, but lets each receipt wait up to {@code linger}, so that it can
-     * cover several kanban.
+     * Starts a receiver that batches its receipts. Each receipt waits up to {@code linger}, so that it can cover
+     * several kanban. The other parameters are the same as for the other {@code open}.
      */
     public static KanbanReceiver open(
             BrokerConnection connection,
@@ -153,8 +153,8 @@ public final class KanbanReceiver implements AutoCloseable {
 
     /**
      * Stops receiving, and waits up to {@link ReaderSettings#stopWait()} for the handler and the confirms. A handler
-     * that is still running is then interrupted. Its kanban is redelivered, as is a kanban that fails during the
-     * shutdown, so a shutdown never causes a dead letter.
+     * that is still running is then interrupted. Its kanban is redelivered, and so is a kanban that fails during the
+     * shutdown. A shutdown thus never causes a dead letter.
      */
     @Override
     public synchronized void close() {
@@ -183,7 +183,8 @@ public final class KanbanReceiver implements AutoCloseable {
     }
 
     /**
-     * Handles a delivery, unless its state changes are already committed. Timers that were due before it fire first.
+     * Handles a delivery, unless its state changes are already committed. Timers that are due before the kanban's event
+     * time fire first.
      */
     private void onDelivery(QueueDelivery kanban) {
         lock.run(() -> {
@@ -194,8 +195,8 @@ public final class KanbanReceiver implements AutoCloseable {
             if (state.isPending()) {
                 catchUp(kanban.trail().time(clock), () -> true);
             }
-            // A dry run, such as "aionctl test", advances its simulated time with tick messages. These only make timers
-            // fire, so they get a receipt and no handler call.
+            // A dry run, such as "aionctl test", advances its simulated time with tick messages. A tick only makes
+            // timers fire, so it gets a receipt and no handler call.
             if (state.isTick(kanban)) {
                 publisher.publish(kanban, List.of(), Micros.now(clock), Micros.now(clock));
             } else {
@@ -209,7 +210,6 @@ public final class KanbanReceiver implements AutoCloseable {
         }
     }
 
-    /** Starts the timer thread once it is needed. */
     private void startTimers() {
         if (state.needsClock() && timersStarted.compareAndSet(false, true)) {
             Runnable ticks = () -> {

@@ -26,7 +26,7 @@ record OutputPublisher(OutputSender sender, KanbanOutputs outputs, ReceiptSender
      *
      * @param kanban the input
      * @param entered when its handler started, in epoch microseconds
-     * @param left when its handler returned
+     * @param left when its handler returned, in epoch microseconds
      */
     void publish(QueueDelivery kanban, List<HandlerAttempt.Output> finished, long entered, long left) {
         if (finished.isEmpty()) {
@@ -40,8 +40,8 @@ record OutputPublisher(OutputSender sender, KanbanOutputs outputs, ReceiptSender
                 confirms.add(sender.send(output.target(), output.body(), trail).logged());
             }
             if (kanban.repeated()) {
-                // The sender may collect the outputs' copies for the log in a batch. Send that now: redelivered kanban
-                // are handled one at a time, so waiting would not fill it.
+                // The sender may be collecting copies of the outputs for the log. Send that batch now: the next kanban
+                // waits until a redelivered kanban is acknowledged, so the batch would not fill up.
                 sender.hurry();
             }
         } catch (InterruptedException | IllegalStateException e) {

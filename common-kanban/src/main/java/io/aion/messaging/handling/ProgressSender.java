@@ -9,12 +9,12 @@ import io.aion.topology.Names;
 import java.time.Duration;
 
 /**
- * Sends a handler's progress to the log. It does not wait: a report is dropped if it comes too soon, or if the sender
- * has too many unconfirmed messages.
+ * Sends a handler's progress to AION's kanban log, from which the live status reads it. Sending never blocks: a report
+ * is dropped if it comes too soon, or if the sender has too many unconfirmed messages.
  */
 final class ProgressSender {
 
-    /** The minimum interval. At this rate, a hundred instances use a tenth of the log's capacity. */
+    /** At this interval, a hundred reporting instances use a tenth of the throughput of AION's kanban log. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
     private final KanbanSender sender;

@@ -20,11 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a {@link Receipt}, which tells the kanban log that kanban were handled without an output. Acknowledges those
+ * Sends a {@link Receipt}, which tells the kanban log that kanban were handled without an output. Acknowledges these
  * kanban when RabbitMQ confirms the receipt. One receipt is in flight at a time, and kanban that finish meanwhile share
- * the next one. The prefetch bounds how many wait.
+ * the next one. The prefetch limits the number of waiting kanban.
  *
- * <p>A receipt also waits up to {@code linger} for more kanban, because it costs RabbitMQ about as much as a kanban.
+ * <p>A receipt also waits up to {@link #linger} for more kanban, because each receipt costs RabbitMQ about as much work
+ * as a kanban.
  */
 final class ReceiptSender {
 
@@ -55,7 +56,7 @@ final class ReceiptSender {
     /**
      * Adds a handled kanban. May block while RabbitMQ is slow.
      *
-     * @param trail the tracing data to log, which is the same as an output of this kanban would have had
+     * @param trail the IDs and times to log. An output of this kanban would have had the same trail
      */
     void add(QueueDelivery kanban, Trail trail) {
         synchronized (lock) {
@@ -85,7 +86,7 @@ final class ReceiptSender {
     private void awaitBatch() {
         synchronized (lock) {
             try {
-                // Redelivered kanban are handled one at a time, so waiting would not fill the batch.
+                // The next kanban waits until a redelivered kanban is acknowledged, so the batch would not fill up.
                 Monitors.await(
                         lock,
                         linger,

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log record of an operator's action on a parked kanban, which is one in the queue {@code dead} or {@code unrouted}.
- * The record is itself a kanban from {@link #SERVICE}, with the parked kanban as its parent. A trace thus shows the
- * action, and the time spent parked does not count as delivery time. The record omits the kanban's content and failure
- * reason.
+ * A log record of an operator's action on a kanban in the queue {@code dead} or {@code unrouted}. The record is itself
+ * a kanban. Its sender is {@link #SERVICE}, and its parent is the affected kanban. A trace thus shows the action, and
+ * the time spent in those queues does not count as delivery time. The record omits the affected kanban's content and
+ * failure reason.
  *
  * @param action {@link #SENT_AGAIN} or {@link #DROPPED}, used as the record's connection key
- * @param instance the instance that failed on the kanban; without a name for an unrouted kanban
+ * @param instance the instance that failed on the kanban; its service name is empty for an unrouted kanban
  */
 public record ByHand(String action, Names.Instance instance) {
 
@@ -25,7 +25,9 @@ public record ByHand(String action, Names.Instance instance) {
     /** The kanban was deleted. */
     public static final String DROPPED = "dropped";
 
-    /** The connection key in the log of a kanban that {@code aionctl replay} has sent. Such a kanban has no parent. */
+    /**
+     * The connection key under which the log lists a kanban from {@code aionctl replay}. Such a kanban has no parent.
+     */
     public static final String REPLAYED = "replayed";
 
     private static final String GIVEN_UP_BY = "givenUpBy";

@@ -31,7 +31,9 @@ public final class DeadHeaders {
     private static final int MAX_HEADERS = 124 * 1024;
     /** The maximum length of the reason, which leaves space for other headers. */
     private static final int MAX_REASON = 4_000;
-    /** If the headers are too large together, only {@link #MAX_KEPT} values of up to this many bytes are kept. */
+    /**
+     * If the headers are too large in total, only small ones are kept: at most {@link #MAX_KEPT}, of this size each.
+     */
     private static final int MAX_KEPT_BYTES = 255;
 
     private static final int MAX_KEPT = 50;
@@ -110,10 +112,10 @@ public final class DeadHeaders {
 
     /**
      * Reads these headers. For a message that RabbitMQ itself dead-lettered, reads the latest {@code x-death} entry
-     * instead. RabbitMQ lists that entry first. The oldest entry may come from a queue that merely forwards by
-     * dead-lettering.
+     * instead, which RabbitMQ lists first. An older entry may be misleading, because some queues use dead-lettering
+     * only to forward messages.
      *
-     * @param headers the headers of a message in {@code dead} or {@code unrouted}, from AMQP or JSON
+     * @param headers the headers of a message in the queue {@code dead} or {@code unrouted}, from AMQP or JSON
      */
     public static Dead read(Map<String, ? extends @Nullable Object> headers) {
         String reason = text(headers, REASON);
@@ -139,6 +141,7 @@ public final class DeadHeaders {
         return all;
     }
 
+    /** Returns the latest {@code x-death} entry. Falls back to the {@code x-first-death-*} headers if there is none. */
     private static Map<?, ?> lastDeath(Map<String, ? extends @Nullable Object> headers) {
         return headers.get("x-death") instanceof List<?> deaths
                         && !deaths.isEmpty()

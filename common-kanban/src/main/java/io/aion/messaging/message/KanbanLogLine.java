@@ -11,14 +11,12 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 public final class KanbanLogLine {
 
-    /** The key for the kanban ID. */
     public static final String KANBAN = "kanban";
-    /** The key for the flow ID. */
     public static final String FLOW = "flow";
 
     private KanbanLogLine() {}
 
-    /** Adds the IDs from a trail: {@code about(LOG.atWarn(), trail).log("...")}. */
+    /** Adds the IDs from a kanban's trail. Call {@code log(...)} on the result to write the line. */
     public static LoggingEventBuilder about(LoggingEventBuilder line, Trail trail) {
         return about(line, trail.id(), trail.flow());
     }

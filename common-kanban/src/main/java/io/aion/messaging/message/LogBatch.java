@@ -21,8 +21,8 @@ import tools.jackson.core.json.JsonFactory;
  * A message that carries copies of several kanban to the kanban log. It is needed for kanban sent through in-memory
  * queues, which bypass the log.
  *
- * <p>Each kanban takes two lines: a JSON object with its routing key and {@link Trail} (ID, origin and timing), and its
- * unchanged body. A reader can thus forward a body without parsing it.
+ * <p>Each kanban takes two lines. The first is a JSON object with its routing key and {@link Trail} (ID, origin and
+ * timing). The second is its unchanged body. A reader can thus forward a body without parsing it.
  */
 public final class LogBatch {
 
@@ -49,6 +49,7 @@ public final class LogBatch {
 
     /** Encodes a batch. */
     public static byte[] write(List<Copy> copies) {
+        // 600 bytes per kanban is only an estimate for the initial capacity.
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(copies.size() * 600);
         for (Copy copy : copies) {
             writeTrail(copy.routingKey(), copy.trail(), bytes);
@@ -79,7 +80,8 @@ public final class LogBatch {
     }
 
     /**
-     * Indexes the kanban of a batch without copying their bodies. Service and number come from the message.
+     * Indexes the kanban of a batch without copying their bodies. The service name and instance number come from the
+     * message's properties.
      *
      * @throws BadKanban if the batch is malformed or empty
      */
@@ -112,7 +114,7 @@ public final class LogBatch {
         return kanban;
     }
 
-    /** The first line of a kanban. A member of the wrong type counts as absent. */
+    /** The first of a kanban's two lines. Times are epoch microseconds. A member of the wrong type counts as absent. */
     private static final class TrailLine {
         String key = "";
         String id = "";

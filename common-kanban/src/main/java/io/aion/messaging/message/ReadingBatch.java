@@ -35,8 +35,8 @@ public final class ReadingBatch {
     }
 
     /**
-     * Returns the kanban of a batch as single messages, each with the batch's envelope and further headers. Returns any other
-     * message, or a damaged batch, unchanged.
+     * Returns the kanban of a batch as single messages. Each has the batch's envelope, and inherits the batch's headers
+     * that it does not set itself. Returns any other message, or a damaged batch, unchanged.
      */
     public static List<Delivery> unpack(Delivery message) {
         if (!is(message.getProperties())) {
@@ -44,6 +44,7 @@ public final class ReadingBatch {
         }
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(message.getBody()))) {
             byte[] lines = in.readNBytes(MAX_BYTES);
+            // If bytes remain, the batch exceeds the size limit and counts as damaged.
             return in.read() >= 0
                     ? List.of(message)
                     : LogBatch.locate(message.getProperties(), lines).stream()

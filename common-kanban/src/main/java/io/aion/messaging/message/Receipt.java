@@ -49,6 +49,7 @@ public final class Receipt {
 
     /** Encodes a receipt from the tracing data of each handler call. A trail's first parent is the handled kanban. */
     public static byte[] write(List<Trail> handled) {
+        // 200 bytes per kanban is only an estimate for the initial capacity.
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(handled.size() * 200);
         try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             out.writeStartArray();
@@ -95,6 +96,7 @@ public final class Receipt {
     }
 
     private static Trail readTrail(JsonParser in, String service, int number, long sent) {
+        // The strings are id, flow, parent and traceparent. The times are the handler's start and end.
         String[] texts = {"", "", "", ""};
         long[] times = {0, 0};
         int fields = 0;

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>A microservice publishes its outputs to its <em>after</em> exchange. Each output has a connection key, a label
  * that selects its receivers in services.yml. The <em>before</em> exchange leads to the microservice's own input
- * queues. {@code number} identifies one instance of the microservice.
+ * queues.
  *
  * @param exchange empty for RabbitMQ's default exchange, whose routing keys are queue names
  * @param routingKey at most 255 bytes, AMQP's limit

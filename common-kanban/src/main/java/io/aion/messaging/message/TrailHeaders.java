@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** Converts a kanban's {@link Trail} (its ID, origin and timing) to and from AMQP properties and headers. */
 public final class TrailHeaders {
 
+    /** Holds the comma-separated IDs of the input kanban from which this kanban was derived. */
     public static final String PARENT = "aion-parent";
     /** Holds the sender's instance number. */
     public static final String NUMBER = "aion-number";
 
+    /** Holds the time at which the kanban was first published, in epoch microseconds. */
     public static final String SENT = "aion-sent";
     /** Holds the time at which the sender's handler started, in epoch microseconds. */
     public static final String ENTERED = "aion-entered";
@@ -215,6 +217,7 @@ public final class TrailHeaders {
         return value == null ? "" : value.toString();
     }
 
+    /** Returns the text, or an empty string if the text is null or too long. */
     static String validOrEmpty(@Nullable String text) {
         return text == null || text.length() > MAX_TEXT ? "" : text;
     }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes failed kanban to the dead-letter queue, and retries until RabbitMQ confirms. Until then, a kanban stays
- * unacknowledged in its queue. Unless a sender is provided, it opens its own connection on first use.
+ * unacknowledged in its queue. Without a given sender, the publisher opens its own connection on first use.
  */
 final class DeadLetterPublisher {
 
@@ -49,8 +49,8 @@ final class DeadLetterPublisher {
     private final ReentrantLock publishLock = new ReentrantLock(true);
 
     /**
-     * Released after the first publish attempt of the newest dead letter. The next dead letter waits for it, which
-     * preserves their order.
+     * The latch of the newest dead letter, which opens after that letter's first publish attempt. The next dead letter
+     * waits for this latch, so that dead letters stay in order.
      */
     private final AtomicReference<CountDownLatch> lastAttempt = new AtomicReference<>(new CountDownLatch(0));
 
@@ -122,7 +122,7 @@ final class DeadLetterPublisher {
                     if (tryPublish(message)) {
                         return true;
                     }
-                    // The message is smaller now, so retry without a pause.
+                    // The oversized body was moved to a file, so retry without a backoff.
                     continue;
                 } catch (ExecutionException | IOException | RuntimeException | Error e) {
                     Throwable cause = e.getCause() == null ? e : e.getCause();
@@ -172,7 +172,8 @@ final class DeadLetterPublisher {
 
     private synchronized KanbanSender sender() {
         if (sender == null) {
-            // No wait at close: the reader's channel is closed by then, so RabbitMQ redelivers the kanban anyway.
+            // Do not wait for confirms at close. The reader's channel is already closed by then, so RabbitMQ redelivers
+            // the kanban anyway.
             SenderSettings settings = SenderSettings.DEFAULT.withInFlight(1).withCloseWait(Duration.ZERO);
             sender = KanbanSender.open(readerConnection.address(), readerConnection.name() + " dead", settings, clock);
         }

@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message for the dead-letter queue: the original, plus headers with the reason. If RabbitMQ no longer accepts a body
- * of its size, the body is moved to a file, so that the message does not block its queue.
+ * A message for the dead-letter queue: the original message, plus headers with the reason. If RabbitMQ rejects the body
+ * as too large, the body is moved to a file. Otherwise the original would block its queue.
  */
 final class DeadMessage {
 
@@ -25,7 +25,7 @@ final class DeadMessage {
     private final DeadHeaders.Dead dead;
     private AMQP.BasicProperties properties;
     private Spool.Body body;
-    /** The addition to the reason that names the body's file; empty until the body is moved. */
+    /** The text that is appended to the reason to name the body's file; empty until the body is moved. */
     private String note = "";
 
     /**

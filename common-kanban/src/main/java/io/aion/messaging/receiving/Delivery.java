@@ -10,7 +10,8 @@ import io.aion.messaging.message.TrailHeaders;
  * order. A second settlement has no effect. When the reader closes or loses its connection, unsettled kanban return to
  * the head of their queue, in order.
  *
- * <p>Call {@link #kanban()} and {@link #body()} before settling, because that may delete the body's spool file.
+ * <p>Call {@link #kanban()} and {@link #body()} before settling. The body may be in a temporary file, which settling
+ * deletes.
  */
 public interface Delivery {
 
@@ -25,7 +26,10 @@ public interface Delivery {
         return TrailHeaders.id(properties()) != null;
     }
 
-    /** Returns whether the body is not a kanban. It then appears in the metadata, and unchanged in {@link #body()}. */
+    /**
+     * Returns whether the body is third-party data instead of a kanban. Such a body appears in the metadata, and
+     * unchanged in {@link #body()}.
+     */
     boolean foreign();
 
     /** Returns whether this is a redelivery, which may have been handled before. */
@@ -34,7 +38,9 @@ public interface Delivery {
     /** Returns the number of the target instance, from 1, or 0 if it is unknown. */
     int number();
 
-    /** Returns the unknown protobuf fields of its gRPC message, usually none. The array is not a copy. */
+    /**
+     * Returns the unknown protobuf fields of a kanban that was sent over gRPC, usually none. The array is not a copy.
+     */
     default byte[] unknown() {
         return TrailHeaders.unknown(properties());
     }

@@ -37,16 +37,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads one queue in order, and passes each kanban (message) to a consumer. The consumer <em>settles</em> the kanban by
- * acknowledging it or by <em>parking</em> it, which moves it to the dead-letter queue {@code dead}. It may instead give
- * the kanban back to the queue.
+ * Reads one queue in order, and passes each kanban to a consumer. The consumer <em>settles</em> the kanban by
+ * acknowledging it or by moving it to the dead-letter queue {@code dead}. The consumer may instead requeue the kanban.
  *
- * <p>The reader itself acknowledges duplicates and parks unreadable bodies. Its {@link ReceiveWindow} tracks the
+ * <p>The reader itself acknowledges duplicates and dead-letters unreadable bodies. Its {@link ReceiveWindow} tracks the
  * unsettled kanban and the recently handled IDs. The reader waits while RabbitMQ is unreachable or the queue does not
  * exist.
  *
- * <p>Closing the reader closes its channel, and RabbitMQ puts the unsettled kanban back at the head of the queue.
- * Cancelling the subscription first would let later kanban overtake them.
+ * <p>Closing the reader closes its channel, and RabbitMQ puts the unsettled kanban back at the head of the queue. The
+ * reader does not cancel its subscription first, because later kanban could then overtake the unsettled ones.
  */
 public final class KanbanReader implements AutoCloseable {
 
@@ -69,9 +68,11 @@ public final class KanbanReader implements AutoCloseable {
     private final ChannelRecovery recovery;
 
     /**
-     * Marks a consumer that queues its deliveries for later. The reader does not decode large bodies for it, because a
-     * delivery holds the result only weakly, and would lose it while waiting. {@link Delivery#kanban()} decodes such a
-     * body instead, and may throw {@link BadKanban}. {@link Delivery#foreign()} is always false for it.
+     * Marks a consumer that queues its deliveries for later. The reader does not decode large bodies in advance for
+     * such a consumer: a delivery references its decoded kanban only weakly, and would lose it while waiting.
+     *
+     * <p>{@link Delivery#kanban()} decodes a large body on demand, and may throw {@link BadKanban}. For a large body,
+     * {@link Delivery#foreign()} is always false.
      */
     public interface Deferring extends Consumer<QueueDelivery> {
         /** The body size in bytes from which decoding is deferred. */
@@ -128,8 +129,8 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /**
-     * Publishes a message that came from no queue to {@code dead}. The future completes with the confirm, and never if
-     * the reader closes first.
+     * Publishes a message that came from no queue to the dead-letter queue. The future completes with RabbitMQ's
+     * confirm. It never completes if the reader closes first.
      */
     public CompletableFuture<Void> park(AMQP.BasicProperties properties, byte[] body, String reason) {
         CompletableFuture<Void> parked = new CompletableFuture<>();
@@ -167,7 +168,7 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /**
-     * Creates an empty delivery that comes from no queue, such as a timer call. It can be parked, but is never
+     * Creates an empty delivery that comes from no queue, such as a timer call. It can be dead-lettered, but is never
      * acknowledged.
      */
     public QueueDelivery local(AMQP.BasicProperties properties, boolean repeated) {
@@ -183,9 +184,10 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /**
-     * Passes no further kanban to the consumer. Deliveries can still be settled or given back until {@link #close}. An owner of
-     * several readers stops all of them first: giving a kanban back to a running reader closes its channel, and so loses the
-     * acknowledgements that are under way there.
+     * Stops passing kanban to the consumer. Deliveries can still be settled or requeued until {@link #close}.
+     *
+     * <p>If you own several readers, stop all of them before you requeue anything. Requeueing on a running reader
+     * closes its channel, which loses the acknowledgements that are still in transit.
      */
     public void stop() {
         window.beginClosing();
@@ -207,14 +209,17 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /**
-     * Closes without waiting, for a reader on a shared connection. {@link #close} aborts the connection if RabbitMQ
-     * responds slowly, which would cause redeliveries for all other readers.
+     * Closes without waiting. Use this method for a reader on a shared connection: {@link #close} aborts the connection
+     * if RabbitMQ responds slowly, which would cause redeliveries for all other readers.
      */
     public void abandon() {
         close(Duration.ZERO, QueueSubscription::abandon);
     }
 
-    /** Closes like {@link #abandon}, but waits up to 10 s or until an interrupt for RabbitMQ to take back the unsettled kanban. */
+    /**
+     * Closes like {@link #abandon}, but waits until RabbitMQ has requeued the unsettled kanban. The wait ends after 10
+     * s or on an interrupt.
+     */
     public void leave() {
         close(Duration.ZERO, QueueSubscription::abandonAndWait);
     }
@@ -273,7 +278,8 @@ public final class KanbanReader implements AutoCloseable {
             }
         } catch (BadKanban e) {
             fault = e.reason();
-            // Continue with a placeholder that is marked as foreign (not a kanban), so that the message can be parked.
+            // Continue with a placeholder that is marked as foreign (not a kanban), so that the message can be
+            // dead-lettered.
             decoded = new KanbanCodec.Decoded(Kanban.empty(), true);
         }
 
@@ -330,7 +336,8 @@ public final class KanbanReader implements AutoCloseable {
                     .log("the receiver of {} failed on kanban {} of flow {}", queue, trail.id(), trail.flow());
             delivery.park("the receiver failed: " + e);
         } catch (Error e) {
-            // A full heap, for example, is not the kanban's fault. Left unsettled, it would block the queue.
+            // An error, such as a full heap, is not the kanban's fault, so requeue it. An unsettled kanban would block
+            // the queue.
             delivery.giveBack();
             KanbanLogLine.about(LOG.atError(), trail)
                     .log("the receiver of {} failed, and the kanban comes again: {}", queue, e.toString());

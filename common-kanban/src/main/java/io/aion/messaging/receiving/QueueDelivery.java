@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A received kanban that its consumer must settle in one of three ways. {@link #handled} acknowledges it, {@link #park}
- * moves it to the dead-letter queue, and {@link #giveBack} requeues it. The {@link ReceiveWindow} tracks it until then.
+ * A received kanban, which its consumer must settle with {@link #handled}, {@link #park} or {@link #giveBack}. The
+ * {@link ReceiveWindow} tracks the kanban until then.
  */
 public final class QueueDelivery implements Delivery {
 
@@ -22,7 +22,10 @@ public final class QueueDelivery implements Delivery {
     private final int number;
     private final AMQP.BasicProperties properties;
 
-    /** Weak, because a decoded kanban takes up to ten times its bytes, and hundreds may wait for their acknowledgement. */
+    /**
+     * Weak, because a decoded kanban takes up to ten times the size of its body, and hundreds of kanban may wait for
+     * their acknowledgement.
+     */
     private volatile WeakReference<Kanban> decoded;
 
     private volatile @Nullable Runnable afterAck;
@@ -77,7 +80,7 @@ public final class QueueDelivery implements Delivery {
         window.giveBack(slot);
     }
 
-    /** Waits until the kanban is acknowledged, parked or requeued, or its reader stops. */
+    /** Waits until the kanban is acknowledged or requeued, its dead-lettering has started, or its reader stops. */
     public void awaitDone() {
         window.awaitDone(slot);
     }

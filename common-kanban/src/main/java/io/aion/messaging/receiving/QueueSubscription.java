@@ -20,13 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Consumes one queue on one channel, and writes the acknowledgements. It uses the full prefetch from the start. If it
- * took only some of the redelivered kanban, a restart would requeue them behind the rest, out of order.
+ * Consumes one queue on one channel, and writes the acknowledgements.
+ *
+ * <p>It uses the full prefetch from the start, so that it takes all redelivered kanban at once. If it took only some, a
+ * restart would requeue those behind the others, out of order.
  */
 final class QueueSubscription {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueSubscription.class);
-    /** RabbitMQ's client gives up on a close after this time. */
+    /** The time after which the RabbitMQ client stops waiting for a channel to close. */
     private static final long CLOSE_MILLIS = 10_000;
 
     /** Receives the events of a subscription. */
@@ -36,7 +38,7 @@ final class QueueSubscription {
         /** Reports how many calls of {@link QueueSubscription#acknowledge} have been written. */
         void acknowledged(int count);
 
-        /** RabbitMQ cancelled the consumer because the queue was deleted. */
+        /** Called when RabbitMQ has cancelled the consumer because the queue was deleted. */
         void cancelled(QueueSubscription subscription);
     }
 
@@ -152,7 +154,7 @@ final class QueueSubscription {
     }
 
     /**
-     * Closes the channel in the background, so the thread that reads RabbitMQ's answers may call it. Unlike
+     * Closes the channel in the background, so even the connection's I/O thread may call this method. Unlike
      * {@link #close}, it never aborts the shared connection when RabbitMQ is slow.
      */
     void abandon() {
@@ -171,8 +173,8 @@ final class QueueSubscription {
     }
 
     /**
-     * Turns settled tags into few acknowledgements: one for all tags before the first unsettled one, and one for each
-     * settled tag after it. Not thread-safe.
+     * Combines settled tags into few acknowledgements. One acknowledgement covers all tags before the first unsettled
+     * tag. Each settled tag after that gets its own. Not thread-safe.
      */
     static final class PendingAcks {
 
@@ -185,7 +187,7 @@ final class QueueSubscription {
 
         /** The lowest unacknowledged tag. RabbitMQ counts from 1. */
         private long lowest = 1;
-        /** Bit 0 stands for {@code lowest}. */
+        /** The settled tags. Bit 0 stands for {@link #lowest}. */
         private BitSet settled = new BitSet();
 
         private final List<Long> unsent = new ArrayList<>();

@@ -17,12 +17,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a reader: its unsettled deliveries, the ids that were handled recently, and its current subscription. It
- * detects duplicates, acknowledges settled deliveries, and knows when a close is complete. Its monitor is never held
- * during a call to RabbitMQ.
+ * The state of a reader: its unsettled deliveries, the IDs that were handled recently, and its current subscription.
+ * This class detects duplicates, acknowledges settled deliveries, and lets a closing reader wait for them. Its monitor
+ * is never held during a call to RabbitMQ.
  *
- * <p>The window is the set of unsettled deliveries. A delivery is settled once its kanban has been handled, or parked
- * (moved to the dead-letter queue).
+ * <p>The window is the set of unsettled deliveries. A delivery is settled once its kanban has been handled or moved to
+ * the dead-letter queue.
  */
 final class ReceiveWindow {
 
@@ -54,7 +54,7 @@ final class ReceiveWindow {
         /** The delivery's own tag, followed by the tags of its duplicates. */
         private final List<DeliveryTag> tags = new ArrayList<>(1);
 
-        /** Whether the kanban is being parked, that is, moved to the dead-letter queue. */
+        /** Whether the kanban is being moved to the dead-letter queue. */
         private boolean givenUp;
 
         /** The kanban's position in its batch, or -1 if it came alone. */
@@ -102,12 +102,12 @@ final class ReceiveWindow {
         this.maxHandledIds = maxHandledIds;
     }
 
-    /** Decides what to do with a message, and adds a new one to the window. */
+    /** Decides what to do with a message. Adds the message to the window if it is new. */
     synchronized Admission admit(QueueSubscription from, WindowSlot slot) {
         if (from != subscription || closing) {
             return Admission.IGNORED;
         }
-        // The first message can overtake the thread that is about to call subscribed().
+        // The first message can arrive before another thread has reported the subscription as started.
         reading = true;
         lastActivity = System.nanoTime();
         if (slot.id != null) {
@@ -117,9 +117,9 @@ final class ReceiveWindow {
                 return Admission.HANDLED;
             }
             WindowSlot first = unsettledById.get(slot.id);
-            // A message with the ID of an unsettled kanban is normally a duplicate. But if that kanban is being parked,
-            // an operator may already have resent it from the dead-letter queue. In that case, only its first
-            // redelivery on a new channel is a duplicate.
+            // A message with the ID of an unsettled kanban is normally a duplicate. The exception is a kanban that is
+            // being dead-lettered, because an operator may already have resent it from the dead-letter queue. The
+            // message then counts as a duplicate only if it is that kanban's first redelivery on a new channel.
             if (first != null && (!first.givenUp || (slot.redelivered && !from.delivered(first.tags)))) {
                 duplicates++;
                 first.tags.addAll(slot.tags);
@@ -135,7 +135,7 @@ final class ReceiveWindow {
     }
 
     /**
-     * Acknowledges a delivery and its duplicates. Does nothing if it was settled or given back before.
+     * Acknowledges a delivery and its duplicates. Does nothing if it was already settled or requeued.
      *
      * @param wasHandled true if the kanban was handled, false if it was moved to the dead-letter queue
      * @param afterAck runs when the acknowledgement is written
@@ -182,18 +182,15 @@ final class ReceiveWindow {
         }
     }
 
-    /**
-     * Marks a delivery as being parked, that is, moved to the dead-letter queue. {@link #settle} follows after the
-     * confirm.
-     */
+    /** Marks a delivery as being moved to the dead-letter queue. {@link #settle} follows after RabbitMQ's confirm. */
     synchronized void markParking(WindowSlot slot) {
         slot.givenUp = true;
         notifyAll();
     }
 
     /**
-     * Waits until a delivery is acknowledged. Does not wait for parking, because a full dead-letter queue must not
-     * block this queue.
+     * Waits until a delivery is acknowledged. Does not wait for dead-lettering, because a full dead-letter queue must
+     * not block this queue.
      */
     synchronized void awaitDone(WindowSlot slot) {
         awaiting++;
@@ -209,8 +206,8 @@ final class ReceiveWindow {
     }
 
     /**
-     * Drops a delivery without settling it. Unless the reader is closing, this closes the channel: RabbitMQ redelivers it only on
-     * a new one.
+     * Drops a delivery without acknowledging it. Unless the reader is closing, this closes the channel, because
+     * RabbitMQ redelivers the message only on a new channel.
      */
     synchronized void giveBack(WindowSlot slot) {
         slot.body.abandon();
@@ -228,7 +225,7 @@ final class ReceiveWindow {
         return !closing;
     }
 
-    /** Records that a subscription has started. It may already be lost. */
+    /** Records that a subscription has started. Its channel may have closed in the meantime. */
     synchronized void subscribed(QueueSubscription started) {
         subscriptions++;
         reading = subscription == started;
@@ -281,13 +278,16 @@ final class ReceiveWindow {
                 delivered, handled, parked, duplicates, repeated, foreign, subscriptions, unsettled.size());
     }
 
-    /** Admits no further message. */
+    /** Stops admitting messages. */
     synchronized void beginClosing() {
         closing = true;
         notifyAll();
     }
 
-    /** Waits until all deliveries are acknowledged, at most this long. Returns the subscription to close, if there is one. */
+    /**
+     * Waits up to the timeout until all deliveries are acknowledged. Returns the subscription to close, if there is
+     * one.
+     */
     synchronized @Nullable QueueSubscription finishClosing(Duration limit) {
         try {
             Monitors.await(this, limit, () -> unsettled.isEmpty() && unwrittenAcks <= 0);

@@ -35,10 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes kanban to RabbitMQ as persistent messages with confirms. At most {@link SenderSettings#inFlight()} are
- * unconfirmed at a time, which is called the window. The sender writes on the caller's thread, and blocks that thread
+ * Publishes kanban to RabbitMQ as persistent messages with confirms. The unconfirmed kanban form the window, which
+ * holds at most {@link SenderSettings#inFlight()}. The sender writes on the caller's thread, and blocks that thread
  * while RabbitMQ is slow, full or unreachable. After a nack or a lost connection, it resends the affected kanban before
- * any new one, oldest first and with the same ID.
+ * any new kanban, oldest first and with the same ID.
  *
  * <p>Order is kept per target, except that a resent kanban may have been overtaken. {@link SenderStats#reordered()}
  * counts those cases, and {@link SenderSettings#strictOrder()} prevents them. Thread-safe; it does not order the kanban
@@ -71,7 +71,7 @@ public final class KanbanSender implements AutoCloseable {
         recovery = ChannelRecovery.start("kanban-sender", connection, backoff, new Confirms());
     }
 
-    /** Opens a sender with a connection of its own. Returns at once, also while RabbitMQ is unreachable. */
+    /** Opens a sender with its own connection. Returns immediately, even if RabbitMQ is unreachable. */
     public static KanbanSender open(BrokerAddress address, SenderSettings settings, Clock clock) {
         return open(address, "send", settings, clock);
     }
@@ -89,7 +89,7 @@ public final class KanbanSender implements AutoCloseable {
     /**
      * Sends a kanban. Blocks while the window is full.
      *
-     * @param trail its {@code sent} is set to now if it is 0
+     * @param trail the kanban's ID, origin and timing. A send time of 0 is replaced by the current time
      * @return completes when RabbitMQ has confirmed the kanban, on a thread that must not be blocked. Fails with
      *     {@link KanbanRefused} if no queue takes it, and with {@link NotConfirmed} if the sender is closed first
      * @throws KanbanRefused if it is too large or can't be encoded
@@ -106,7 +106,7 @@ public final class KanbanSender implements AutoCloseable {
     }
 
     /**
-     * Sends a kanban, but waits for the window only up to a limit.
+     * Sends a kanban, but waits for room in the window only up to a timeout.
      *
      * @param unknown the unknown fields of a gRPC message, for {@link TrailHeaders#UNKNOWN}. At most 64 KiB, because
      *     AMQP carries all headers in one frame
@@ -122,6 +122,7 @@ public final class KanbanSender implements AutoCloseable {
     /** Sends a kanban as a transient message. Its send time is taken after the wait for the window. */
     Transient sendTransient(Target target, byte[] body, Trail trail) throws InterruptedException {
         TrailHeaders.check(trail);
+        // A one-element array, so that the lambda can pass out the trail with its send time.
         Trail[] sent = {trail};
         Supplier<AMQP.BasicProperties> properties = () -> {
             sent[0] = trail.withSent(Micros.now(clock));
@@ -177,8 +178,8 @@ public final class KanbanSender implements AutoCloseable {
     }
 
     /**
-     * Accepts nothing new, waits for the outstanding confirms for at most {@link SenderSettings#closeWait()}, and closes. Kanban
-     * that are still unconfirmed then fail with {@link NotConfirmed}.
+     * Stops accepting kanban, waits up to {@link SenderSettings#closeWait()} for the outstanding confirms, and closes.
+     * Kanban that are still unconfirmed then fail with {@link NotConfirmed}.
      */
     @Override
     public void close() {
@@ -210,7 +211,7 @@ public final class KanbanSender implements AutoCloseable {
     }
 
     /**
-     * Waits for room in the window, and writes the message. Returns null if there was no room within the limit.
+     * Waits for room in the window, and writes the message. Returns null if there was no room within the timeout.
      *
      * @param properties called after the wait, so that the send time, and thus the measured latency, excludes the wait
      */
@@ -246,6 +247,7 @@ public final class KanbanSender implements AutoCloseable {
 
     private static void write(Channel channel, OutgoingMessage message) {
         try {
+            // With mandatory = true, RabbitMQ returns a message that no queue takes.
             channel.basicPublish(
                     message.target.exchange(), message.target.routingKey(), true, message.properties, message.body);
         } catch (IOException | ShutdownSignalException e) {
@@ -277,7 +279,8 @@ public final class KanbanSender implements AutoCloseable {
                 BrokerConnection.abort(channel);
                 return false;
             }
-            // Added after opened(): on a channel that is already closed, the client calls the listener at once.
+            // Add this listener only after the window knows the channel. If the channel is already closed, the RabbitMQ
+            // client calls the listener immediately.
             channel.addShutdownListener(cause -> window.lost(epoch, cause).forEach(OutgoingMessage::complete));
             resendUntilLost(channel);
             return window.wasAnswered();

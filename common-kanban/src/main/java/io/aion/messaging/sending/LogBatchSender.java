@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Logs the kanban for microservices with {@code inMemory: yes}. For speed, RabbitMQ neither writes these kanban to disk
  * nor routes them to the kanban log, so this class sends copies there. The copies are collected in a {@link LogBatch}.
- * A batch is sent when it is full, or {@link #LINGER} after the previous batch. The first kanban after a pause is thus
- * logged immediately.
+ * A batch is sent when it is full, or {@link #LINGER} after the previous batch. The first kanban after an idle period
+ * is thus logged immediately.
  */
 final class LogBatchSender implements AutoCloseable {
 
@@ -28,7 +28,7 @@ final class LogBatchSender implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogBatchSender.class);
 
-    /** The size of a full batch, at which logging costs RabbitMQ one message per hundred kanban. */
+    /** The number of kanban in a full batch. Logging then costs RabbitMQ one message per hundred kanban. */
     private static final int FULL_KANBAN = 100;
 
     private static final int FULL_BYTES = 256 << 10;
@@ -48,6 +48,7 @@ final class LogBatchSender implements AutoCloseable {
         int bytes;
         boolean flushNow;
 
+        /** Returns whether the collected copies would fill this many batches, by number or by size. */
         boolean fillsBatches(int count) {
             return copies.size() >= count * FULL_KANBAN || bytes >= count * FULL_BYTES;
         }
@@ -65,7 +66,7 @@ final class LogBatchSender implements AutoCloseable {
     }
 
     /**
-     * Adds a copy. Blocks while two batches' worth is pending, which means that the log is stalled.
+     * Adds a copy. Blocks while the pending copies would fill two batches, which means that the log is stalled.
      *
      * @return completes when RabbitMQ has confirmed the batch
      */
@@ -96,7 +97,7 @@ final class LogBatchSender implements AutoCloseable {
         }
     }
 
-    /** Waits until the open batch is due, and takes it. Returns null if it is empty. */
+    /** Waits until the open batch is due, and takes it. Returns null if the batch is empty. */
     private synchronized @Nullable Batch next() {
         sending = !current.copies.isEmpty();
         try {
@@ -137,7 +138,7 @@ final class LogBatchSender implements AutoCloseable {
         }
     }
 
-    /** Sends the rest, and waits for its confirm as {@link KanbanSender#close} does. */
+    /** Sends the last batch, and waits for its confirm as {@link KanbanSender#close} does. */
     @Override
     public void close() {
         flush();
@@ -145,7 +146,7 @@ final class LogBatchSender implements AutoCloseable {
         sender.close();
     }
 
-    /** Waits briefly for the last batch to be written, which is delayed only while the sender is blocked. */
+    /** Waits up to 2 s for the last batch to be written. The write is delayed only while the sender is blocked. */
     private synchronized void awaitSent() {
         Threads.untilInterrupted(() -> Monitors.await(this, Duration.ofSeconds(2), () -> !sending));
     }

@@ -22,16 +22,16 @@ public final class OutputSender implements AutoCloseable {
     public static final Duration GATHER = LogBatchSender.LINGER;
 
     /**
-     * The prefetch in in-memory mode. It exceeds two log batches, because an input is acknowledged only when the batch
-     * with its outputs is confirmed.
+     * The prefetch in in-memory mode. An input is acknowledged only when the log batch with its outputs is confirmed,
+     * so the prefetch must exceed two batches.
      */
     public static final int PREFETCH = 256;
 
     /**
-     * A kanban that was written.
+     * The result of sending a kanban.
      *
-     * @param confirmed completes when its queues have it
-     * @param logged completes when the log has it too
+     * @param confirmed completes when the kanban is in the receivers' queues
+     * @param logged completes when the kanban is also in the log
      */
     public record Sent(CompletableFuture<Void> confirmed, CompletableFuture<Void> logged) {}
 
@@ -80,7 +80,6 @@ public final class OutputSender implements AutoCloseable {
         return new Sent(sent.confirmed(), CompletableFuture.allOf(sent.confirmed(), batch));
     }
 
-    /** Sends the pending log batch immediately. */
     public void hurry() {
         if (batches != null) {
             batches.flush();

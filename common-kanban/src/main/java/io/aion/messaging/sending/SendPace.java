@@ -10,13 +10,10 @@ import java.time.Duration;
  */
 sealed interface SendPace {
 
-    /** Returns the maximum number of messages in flight. */
     int inFlight();
 
-    /** Returns the state after a confirm. */
     SendPace confirmed();
 
-    /** Returns the state after a nack. */
     SendPace nacked();
 
     /**

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SendWindow {
 
-    /** Waits indefinitely. */
+    /** A timeout value that means waiting indefinitely. */
     static final long NO_LIMIT = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(SendWindow.class);
@@ -48,6 +48,7 @@ final class SendWindow {
     /** Whether a thread is writing to the channel. */
     private boolean writing;
 
+    /** Whether RabbitMQ blocks publishers because of a resource alarm. */
     private boolean blocked;
     private volatile boolean answered;
 
@@ -76,7 +77,7 @@ final class SendWindow {
         }
     }
 
-    /** Waits for room, and takes the right to write until {@link #release}. Returns null after the time limit. */
+    /** Waits for room in the window, and takes the right to write until {@link #release}. Returns null on timeout. */
     @Nullable
     Channel acquire(long nanos) throws InterruptedException {
         lock.lockInterruptibly();
@@ -133,7 +134,7 @@ final class SendWindow {
         }
     }
 
-    /** Gives the right to write back. */
+    /** Gives up the right to write. */
     void release() {
         lock.lock();
         try {
@@ -241,9 +242,10 @@ final class SendWindow {
             if (!exchange.isEmpty() || rejected) {
                 LOG.warn("RabbitMQ refuses what is sent: {}", reason);
             }
-            // RabbitMQ itself works, so the backoff before the next channel starts over.
+            // A rejection shows that RabbitMQ works. Count it as an answer, which resets the reconnect backoff.
             answered |= rejected;
-            // With "" as the exchange, no message is refused, and all are resent.
+            // A sender that waits for missing exchanges passes "" as the refused exchange, so that all messages are
+            // resent.
             List<OutgoingMessage> completed = rejected
                     ? unconfirmed.lostByRejection(CloseReasons.refusal(reason))
                     : unconfirmed.lost(waitForExchange ? "" : exchange, reason);
@@ -280,9 +282,9 @@ final class SendWindow {
     }
 
     /**
-     * Accepts no new message, waits for all answers for at most this long, and stops using the channel.
+     * Stops accepting messages, waits up to the timeout for all answers, and stops using the channel.
      *
-     * @return the messages without an answer; null if it was closed before
+     * @return the messages without an answer; null if the window was already closed
      */
     @Nullable
     List<OutgoingMessage> close(long nanos) {

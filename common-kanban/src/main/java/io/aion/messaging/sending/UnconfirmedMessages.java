@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unconfirmed messages of a sender, oldest first, and the effect of each answer from RabbitMQ on them. It has no clock, no I/O
- * and no lock, so tests can replay any order of answers.
+ * The unconfirmed messages of a sender, oldest first, with the rules for applying RabbitMQ's answers to them. This
+ * class has no clock, no I/O and no lock, so tests can replay any order of answers.
  *
  * <p>The <em>pace</em> ({@link SendPace}) limits the messages in flight. After a nack, the sender is <em>draining</em>:
  * it sends nothing until all messages in flight are answered. It then resends one at a time, and returns to full speed
@@ -53,7 +53,9 @@ final class UnconfirmedMessages {
             this.body = body;
         }
 
-        /** Completes the future. That runs the caller's code, so hold no lock. */
+        /**
+         * Completes the future. Call this method without a lock, because the future runs its callbacks on this thread.
+         */
         void complete() {
             if (state == State.CONFIRMED) {
                 confirmed.complete(null);
@@ -91,8 +93,8 @@ final class UnconfirmedMessages {
     /**
      * Creates an empty list.
      *
-     * @param waitForRoute whether to resend an unroutable message instead of refusing it. The service broker declares
-     *     an exchange shortly before its first binding
+     * @param waitForRoute whether to resend an unroutable message instead of refusing it. AION declares an exchange
+     *     shortly before its first binding, so a message can be unroutable for a moment
      */
     UnconfirmedMessages(SendPace.Rules rules, boolean waitForRoute) {
         this.waitForRoute = waitForRoute;

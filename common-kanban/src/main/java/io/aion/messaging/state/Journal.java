@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The append-only file with an instance's state. A record survives a process crash immediately, and a power cut after
- * one second. It writes through {@code java.io}, because an interrupt would close a channel in mid-record. Not
- * thread-safe.
+ * The append-only file with an instance's state. An appended record survives a process crash immediately, and a power
+ * cut after one second. This class writes through {@code java.io}, because an interrupt would close a
+ * {@code FileChannel} in the middle of a record. Not thread-safe.
  */
 public final class Journal {
 
@@ -61,6 +61,7 @@ public final class Journal {
             try (FileChannel file = FileChannel.open(path);
                     FileChannel entry = FileChannel.open(folder)) {
                 file.force(true);
+                // Also sync the directory, so that a new file's name survives a power cut.
                 entry.force(true);
             } catch (IOException e) {
                 LOG.warn("{} may not be on the disk: {}", path, e.toString());

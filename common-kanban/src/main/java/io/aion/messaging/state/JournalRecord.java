@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One line of the journal, the file that stores a handler's values and timers. A handler call writes a record with its
- * changes and its {@code unsent} outputs. A record with {@code sent} follows when RabbitMQ has confirmed them. See
- * docs/clients/amqp.md for the format.
+ * changes and its outputs ({@code unsent}). When RabbitMQ has confirmed the outputs, a second record names the input in
+ * {@code sent}. See docs/clients/amqp.md for the format.
  *
- * @param state the changed values as JSON, by name; null deletes
- * @param timers the changed timers by name, each as a UUIDv7 that encodes its due time; null deletes
+ * @param state the changed values as JSON, by name. A null value deletes the entry
+ * @param timers the changed timers by name, each as a UUIDv7 that encodes its due time. A null value deletes the timer
  * @param handled the ID of the kanban that caused the changes; may be empty
  * @param unsent the outputs that RabbitMQ has not confirmed
  * @param sent the ID of a kanban whose outputs need not be resent; may be empty
@@ -33,8 +33,8 @@ public record JournalRecord(
      *
      * @param id the ID of the input kanban
      * @param entered when the handler started, in epoch microseconds
-     * @param left when the handler returned
-     * @param outputs empty if there were none, in which case only a receipt is sent to log the input as handled
+     * @param left when the handler returned, in epoch microseconds
+     * @param outputs empty if the handler produced no output. A receipt then tells the log that the input was handled
      */
     public record Unsent(
             String id, String flow, String traceparent, long entered, long left, List<StoredOutput> outputs) {}
@@ -42,7 +42,7 @@ public record JournalRecord(
     /** An output with its routing key. */
     public record StoredOutput(String key, String body) {}
 
-    /** Returns a copy with the handled kanban and its outputs. */
+    /** Returns a copy with the ID of the handled kanban and its outputs. */
     public JournalRecord with(String kanban, @Nullable Unsent outputs) {
         return new JournalRecord(state, timers, kanban, outputs, sent);
     }

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateChanges implements State {
 
-    /** The maximum name length in bytes. */
     private static final int MAX_NAME = 255;
-    /** A UUIDv7 has 48 bits for its milliseconds. */
+    /**
+     * The exclusive upper limit of a timer's time. A timer is stored as a UUIDv7, which has 48 bits for milliseconds.
+     */
     private static final Instant END_OF_TIME = Instant.ofEpochMilli(1L << 48);
 
     private final Map<String, String> stored;
@@ -79,7 +80,7 @@ public final class StateChanges implements State {
                 .toList();
     }
 
-    /** Sets or replaces a timer. During a timer call, the time must be later than that timer's. */
+    /** Sets or replaces a timer. During a timer call, the due time must be later than that of the timer that fired. */
     public void setTimer(String name, Instant at) {
         if (at.isBefore(Instant.EPOCH) || !at.isBefore(END_OF_TIME)) {
             throw new KanbanRefused("the time of the timer '" + name + "' must be from 1970 to the year 9999");
@@ -87,6 +88,7 @@ public final class StateChanges implements State {
         if (!timer.isEmpty() && at.toEpochMilli() <= time.toEpochMilli()) {
             throw new KanbanRefused("the call of a timer can only set later ones, but '" + name + "' is not later");
         }
+        // A fixed clock puts the due time into the UUIDv7.
         timers.put(checkName(name), KanbanId.first(Clock.fixed(at, ZoneOffset.UTC)));
     }
 
@@ -98,8 +100,8 @@ public final class StateChanges implements State {
     /**
      * Returns all changes as a journal record.
      *
-     * @param timerCall whether the call is for a stored timer, which the record removes unless the handler has set it
-     *     again
+     * @param timerCall whether a stored timer triggered the call. The record then removes that timer, unless the
+     *     handler has set it again
      */
     public JournalRecord record(boolean timerCall) {
         if (timerCall) {

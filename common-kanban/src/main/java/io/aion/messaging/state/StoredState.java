@@ -121,7 +121,7 @@ public final class StoredState {
         }
     }
 
-    /** Removes a timer whose call has failed, unless it has been replaced. */
+    /** Removes a timer whose call has failed, unless a newer timer with that name has replaced it. */
     public synchronized void dropTimer(String name, String id) {
         Timer timer = timers.get(name);
         if (timer != null && timer.id().equals(id)) {
@@ -145,6 +145,7 @@ public final class StoredState {
 
     private void apply(JournalRecord record) {
         bytes += growth(record.state());
+        // A null value removes the entry.
         record.state().forEach((name, value) -> entries.compute(name, (key, before) -> value));
         record.timers().forEach(this::setTimer);
         if (!record.handled().isEmpty() && handled.add(record.handled()) && handled.size() > MAX_HANDLED_IDS) {
@@ -193,6 +194,7 @@ public final class StoredState {
         return text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
     }
 
+    /** Throws {@link KanbanRefused} if the changes would leave too many entries or timers. */
     private static void checkCount(String what, Map<String, ?> all, Map<String, @Nullable String> changes) {
         int added = changes.entrySet().stream()
                 .mapToInt(change -> (change.getValue() == null ? 0 : 1) - (all.containsKey(change.getKey()) ? 1 : 0))
