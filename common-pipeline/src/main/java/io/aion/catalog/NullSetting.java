@@ -1,6 +1,8 @@
 package io.aion.catalog;
 
-/** Represents {@code null} in the settings of a ready-made, whose maps can't contain nulls. */
+/**
+ * Represents {@code null} in the settings of a ready-made (a built-in microservice), whose maps cannot contain nulls.
+ */
 public enum NullSetting {
     NULL;
 

@@ -24,7 +24,8 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
  * The catalog of ready-mades, which are the connectors and rules built into AION. Each is described by a resource
- * {@code NAME/settings.json} beside this class. The build copies those of the connectors from {@code microservices}.
+ * {@code NAME/settings.json} beside this class. The build copies the connectors' resources from the folder
+ * {@code microservices}.
  */
 public final class ReadyMadeCatalog {
 
@@ -78,7 +79,7 @@ public final class ReadyMadeCatalog {
         return all;
     }
 
-    /** Lists the jar or folder of this class, since a class loader can't list a package. */
+    /** Lists the files in the jar or folder of this class, because a class loader cannot list a package. */
     private static List<String> resources() throws IOException {
         URL classUrl = requireNonNull(ReadyMadeCatalog.class.getResource("ReadyMadeCatalog.class"));
         if (classUrl.openConnection() instanceof JarURLConnection jar) {

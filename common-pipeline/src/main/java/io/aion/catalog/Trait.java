@@ -6,8 +6,8 @@ package io.aion.catalog;
  */
 public enum Trait {
     /**
-     * Accesses a machine through the settings {@code read} and {@code write}, and sends {@code offline} while it is
-     * unreachable.
+     * Accesses a machine, such as a PLC, through the settings {@code read} and {@code write}. Sends kanban with the
+     * connection key {@code offline} while the machine is unreachable.
      */
     REACHES_MACHINE,
     /** Affects or depends on something outside AION. */
@@ -22,7 +22,10 @@ public enum Trait {
     RAISES_ALARMS,
     /** Emits one kanban for each input, unless its settings have {@code where}. */
     HANDS_ON_EACH,
-    /** With {@code table}, inserts a row for each kanban or replaces the row with the same {@code key}. */
+    /**
+     * With the setting {@code table}, inserts a database row for each kanban, or replaces the row that has the same
+     * {@code key}.
+     */
     WRITES_ROWS,
     /** Its outputs may have payloads, so it needs to know how many microservices read them. */
     SENDS_PAYLOADS,
