@@ -69,10 +69,12 @@ final class AlarmRows {
     }
 
     /**
-     * Strips WinCC and FactoryTalk notation from the cells, and appends the bit number to the tag, as in {@code faults
-     * bit 3}.
+     * Strips the notation of the HMI products WinCC and FactoryTalk from the cells, and appends the bit number to the
+     * tag, as in {@code faults bit 3}.
      */
     static void clean(Map<String, String> cells) {
+        // Remove a language prefix such as "en-US=", replace embedded fields with "…", and drop cells that mean "no
+        // value".
         cells.computeIfPresent("text", (_, text) -> text.replaceFirst("^[a-z]{2}-[A-Z]{2}=", ""));
         cells.computeIfPresent("text", (_, text) -> text.replaceAll("<field ref=[^>]*>", "…"));
         cells.values().removeIf(cell -> cell.matches("(?i)|-|n/a|<(no value|kein wert)>"));
@@ -85,8 +87,8 @@ final class AlarmRows {
 
     /**
      * Copies the row's limit into the matching low or high column, and returns its comparison. For example, the mode
-     * "above" with the limit 80 sets {@code high} to 80. Returns empty if the row lacks a direction or a required
-     * limit.
+     * "above" with the limit 80 sets {@code high} to 80. Returns empty if the row does not say how to compare, or lacks
+     * a required limit.
      *
      * @param needsLimit whether a row without a limit is invalid, instead of being a bit alarm
      */
@@ -106,8 +108,8 @@ final class AlarmRows {
             }
         }
         if (limit.isEmpty()) {
-            // A row without a limit is a bit alarm, which compares with 0. For = and !=, the column "high" holds the
-            // operand.
+            // A row without a limit is a bit alarm. It is raised when the tag differs from 0 or, for an "off" mode,
+            // equals 0. The column "high" holds that 0, as it holds the operand of every = and !=.
             cells.put("high", "0");
             return op.isEmpty() && !needsLimit && !word.equals("analog")
                     ? Optional.of(OFF.contains(word) ? Comparison.EQUAL : Comparison.UNEQUAL)
@@ -119,8 +121,8 @@ final class AlarmRows {
                 .filter(key -> !word.isEmpty() && (" " + LimitColumns.HEADERS.get(key)).contains(" " + word + " "))
                 .findFirst();
         cells.put(side.orElse(op.matches("<=?") ? "low" : "high"), number.replaceFirst(UNIT, ""));
-        // A row with neither an operator nor a side tests for equality, on two conditions. Its mode must be on/off or a
-        // priority. And a number from the column "limit", unlike one from "value", must be 0 or 1.
+        // If the row has no operator and its mode names no column, it may test for equality. For that, its mode must be
+        // on/off or a priority. If the number comes from the column "limit", it must also be 0 or 1.
         Optional<Comparison> equality = Optional.of(Comparison.EQUAL)
                 .filter(_ -> DISCRETE.matcher(mode).matches() || LimitColumns.PRIORITIES.containsKey(word))
                 .filter(_ -> !cells.containsKey("limit") || number.matches("[01]"));

@@ -20,8 +20,9 @@ final class LimitColumns {
     private static final String HIGH = "high hi max oben";
 
     /**
-     * The accepted headers of each column, separated by spaces and in order of precedence. Min and Max are last,
-     * because they often mean the sensor's range. A trip limit is the outer, more severe level (LL or HH).
+     * The accepted headers by column key, separated by spaces and in order of precedence. The headers "min" and "max"
+     * come last, because they often mean the sensor's range. A trip limit is the outer, more severe level (low-low or
+     * high-high).
      */
     static final Map<String, String> HEADERS = Map.ofEntries(
             entry("machine", "machine machinename device devicename plc maschine 設備名 sps gerät 設備 装置名"),
@@ -130,9 +131,9 @@ final class LimitColumns {
     }
 
     /**
-     * Combines each kind with each side, in both orders, and with the words for "limit". For example, "warn" and "low"
-     * give "warnlow", "lowwarn", "warnlowlimit" and more. An empty kind, which a leading space also adds, gives the
-     * side alone.
+     * Returns all header spellings that combine a kind with a side, separated by spaces. The two may come in either
+     * order, and with a word for "limit". For example, "warn" and "low" give "warnlow", "lowwarn", "warnlowlimit" and
+     * more. If {@code kinds} is empty or starts with a space, the side alone is included too.
      */
     private static String combine(String kinds, String sides) {
         return Stream.of(kinds.split(" "))

@@ -36,19 +36,19 @@ import org.jspecify.annotations.Nullable;
  * row is skipped and reported as an error.
  *
  * <p>A row applies to the machine that it names, or else to all machines. It may have two levels: ordinary limits that
- * warn, and more extreme limits that trip. The reader maps the headers to column keys, such as "high" or "trip low".
+ * warn, and more extreme limits that trip. This class maps the headers to column keys, such as "high" or "trip low".
  */
 public final class LimitsFile extends ListFile {
 
     /** The maximum file size, which is enough for 100,000 rows with a text each. */
     static final int MAX_BYTES = 8 << 20;
 
-    /** How much of the start of the file {@link #of} examines to tell the two kinds of list apart. */
+    /** The number of leading bytes that {@link #of} examines to tell the two kinds of list apart. */
     private static final int TITLE_BYTES = 8 << 10;
 
     private static final int MAX_TEXT = 500;
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,30}(?:([.,])\\d{1,30})?(?:[Ee][+-]?\\d\\d?)?");
-    /** Matches a number such as {@code 1,500}, whose mark may be a decimal or a thousands separator. */
+    /** Matches a number such as {@code 1,500}, whose separator may mark either decimals or thousands. */
     private static final Pattern THOUSANDS = Pattern.compile("[+-]?[1-9]\\d{0,2}[.,]\\d{3}");
 
     private static final Pattern DELAY = Pattern.compile("(\\d{1,6}(?:[.,]\\d\\d?)?) ?(\\p{L}*)");
@@ -69,7 +69,7 @@ public final class LimitsFile extends ListFile {
     private final Set<String> separators = new HashSet<>();
 
     private final List<AmbiguousNumber> ambiguous = new ArrayList<>();
-    /** The first line of each machine and tag. */
+    /** The line on which each machine name and tag name first occurs. */
     private final Map<String, Integer> names = new LinkedHashMap<>();
 
     private final List<Row> disabled = new ArrayList<>();
@@ -77,7 +77,10 @@ public final class LimitsFile extends ListFile {
     private final Map<String, String> units = new HashMap<>();
 
     private boolean alarmList;
-    /** Whether this is TIA Portal's sheet of analog alarms, whose limits are on another sheet. */
+    /**
+     * Whether the file is the sheet of analog alarms from Siemens TIA Portal, which exports the limits on another
+     * sheet.
+     */
     private boolean analogSheet;
 
     private int rowErrors;
@@ -98,8 +101,8 @@ public final class LimitsFile extends ListFile {
 
     /** Parses the content of a limits file. */
     public static LimitsFile of(String name, byte[] content) {
-        // A title line may look like the header of an alarm list. So first try the start of the file as a list of
-        // limits, and accept an alarm list's header only if that finds no limits.
+        // A title above a list of limits may look like the header of an alarm list. Therefore first parse the start of
+        // the file as a list of limits. Accept an alarm list's header only if that finds no limits.
         LimitsFile start = new LimitsFile(name);
         start.read(Arrays.copyOf(content, Math.min(content.length, TITLE_BYTES)), LimitsFile::isHeader);
         Predicate<Set<String>> header =
@@ -144,9 +147,11 @@ public final class LimitsFile extends ListFile {
     }
 
     /**
-     * Warns about each machine and tag that is not among the known names, since its alarm could never be raised. For a
-     * path such as {@code motor.heat}, one known segment is enough. For a bit such as {@code faults.3}, its word is
-     * enough. A machine such as {@code ovens/left} is known if both its parts are.
+     * Warns about each machine and tag that is not among the known names, since its alarm could never be raised.
+     *
+     * <p>A path such as {@code motor.heat} is known if one of its segments is. A bit such as {@code faults.3} is known
+     * if the integer that contains it, {@code faults}, is. A machine such as {@code ovens/left} is known if both its
+     * parts are.
      */
     public void warnOfUnknownNames(Set<String> known) {
         Set<String> fields = known.stream().map(Limit::fieldOf).collect(Collectors.toSet());
@@ -197,7 +202,8 @@ public final class LimitsFile extends ListFile {
         } else if (byMachine.isEmpty() && errors().isEmpty()) {
             warning(1, "it has no limits");
         }
-        // "1,500" counts as a decimal only if another number, such as "0,5", shows that the file uses that mark.
+        // "1,500" counts as a decimal only if another number, such as "0,5", shows that the file uses that decimal
+        // separator.
         ambiguous.stream().filter(number -> !separators.contains(number.mark())).forEach(this::rejectAmbiguous);
         // A disabled row becomes a limit without bounds, which overrides the row for all machines.
         for (Row row : disabled) {
@@ -330,6 +336,10 @@ public final class LimitsFile extends ListFile {
         levels.forEach(limit -> put(row, limit));
     }
 
+    /**
+     * Returns the row's priority from the column "priority", or else from "class". The result is empty if neither gives
+     * one.
+     */
     private String priority(Row row) {
         String raw = row.cells().getOrDefault("priority", "");
         String level = priorities.level(raw);
@@ -356,8 +366,8 @@ public final class LimitsFile extends ListFile {
     }
 
     /**
-     * Stores the limit of a valid row. A further limit for the same tag gets its trigger, such as "high 90", in its
-     * key.
+     * Stores the limit of a valid row. If the tag already has a limit, the new limit is distinguished by a key that
+     * includes its trigger, such as "high 90".
      */
     private void put(Row row, Limit limit) {
         if (rowErrors == 0) {
@@ -381,6 +391,9 @@ public final class LimitsFile extends ListFile {
         return byMachine.computeIfAbsent(row.cells().getOrDefault("machine", ""), _ -> new LinkedHashMap<>());
     }
 
+    /**
+     * Returns the number in a column, or null if the cell is empty or invalid. An invalid cell is reported as an error.
+     */
     private @Nullable BigDecimal number(Row row, String column) {
         String cell = row.cells().get(column);
         if (cell == null) {
@@ -411,6 +424,7 @@ public final class LimitsFile extends ListFile {
         return unit == null ? 0 : Math.round(Double.parseDouble(delay.group(1).replace(',', '.')) * unit);
     }
 
+    /** Reports an error for the row if the condition is false, and returns the condition. */
     private boolean require(Row row, boolean condition, String message) {
         if (!condition) {
             rowErrors++;

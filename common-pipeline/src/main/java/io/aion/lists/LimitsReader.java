@@ -39,6 +39,7 @@ public final class LimitsReader {
     /** Reads a limits file. If it is unreadable, the result has an error and no limits. */
     public static LimitsFile read(Path folder, String name) {
         try (InputStream in = Files.newInputStream(folder.resolve(name))) {
+            // Read one byte beyond the maximum, so that LimitsFile can detect an oversized file.
             return LimitsFile.of(name, in.readNBytes(LimitsFile.MAX_BYTES + 1));
         } catch (IOException | InvalidPathException e) {
             LimitsFile file = new LimitsFile(name);

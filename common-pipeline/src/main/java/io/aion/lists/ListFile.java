@@ -42,6 +42,7 @@ public abstract class ListFile {
      */
     boolean headerless;
 
+    /** The errors and warnings, in the order in which they were found. */
     private final List<String> faults = new ArrayList<>();
     private final List<String> errors = new ArrayList<>();
     private final Map<Integer, String> ignoredColumns = new TreeMap<>();
@@ -88,6 +89,7 @@ public abstract class ListFile {
 
     /** Returns all cells of a CSV file without interpreting its columns. */
     public static Stream<String> allCells(byte[] content) {
+        // Split at every possible delimiter and line break, and strip the surrounding spaces and quotes.
         return decodings(content).stream().flatMap(Pattern.compile("[\\h\"]*[,;\\t|\\r\\n][\\h\"]*")::splitAsStream);
     }
 
@@ -117,6 +119,7 @@ public abstract class ListFile {
         Map<String, List<String>> known = new HashMap<>();
         headers.forEach((key, words) -> known.put(key, List.of(words.split(" "))));
         for (String text : decodings(content)) {
+            // Remove NUL padding, the DOS end-of-file mark and byte order marks.
             List<String> lines =
                     List.of(text.replaceAll("[\\x00\\x1A\\uFEFF]", "").split("\r\n?|\n", -1));
             for (int i = 0; i < lines.size(); i++) {
@@ -155,8 +158,8 @@ public abstract class ListFile {
     }
 
     /**
-     * Returns the possible texts, most likely first: Unicode if it is valid, otherwise the Western and Japanese code
-     * pages.
+     * Decodes the content in each plausible encoding, most likely first: Unicode if it is valid, otherwise the Western
+     * and Japanese code pages.
      */
     private static List<String> decodings(byte[] content) {
         try {

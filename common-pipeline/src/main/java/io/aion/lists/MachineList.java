@@ -19,10 +19,10 @@ public final class MachineList extends ListFile {
     private static final int MAX_MACHINES = 500;
 
     private final Map<String, SettingsSchema> columns = new LinkedHashMap<>();
-    /** The column with the machine's address. */
+    /** The key of the column with the machine's address. */
     private final String addressKey;
 
-    /** The line on which each name, and each combination of the other cells, first occurred. */
+    /** The line on which each machine name and each full address (all other cells of a row) first occurred. */
     private final Map<Object, Integer> firstLines = new HashMap<>();
 
     private final List<String> names = new ArrayList<>();
@@ -90,7 +90,7 @@ public final class MachineList extends ListFile {
         }
     }
 
-    /** Returns what is wrong with a cell, or an empty text if it is valid. */
+    /** Returns the reason why a cell is invalid, or an empty string if it is valid. */
     private static String fault(String cell, SettingsSchema column) {
         if (column.text("type", "").equals("string")) {
             return column.rule("").problem(cell);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps the numeric priorities in an alarm list to high, normal and low, by dividing their range into thirds. By
  * default, 1 is the most urgent, and the range ends at the largest number in the list. That number is known only after
- * a first pass, see {@link #wider}.
+ * a first pass through the list; see {@link #wider}.
  */
 final class PriorityScale {
 
@@ -34,13 +34,15 @@ final class PriorityScale {
     }
 
     /**
-     * Detects from the headers whether larger numbers are more urgent, as in WinCC and in OPC severities.
+     * Detects from the headers whether larger numbers are more urgent, as in Siemens WinCC (0 to 16) and in OPC
+     * severities (up to 1000).
      *
      * @param priority the header of the priority column, or empty if there is none
      */
     void detectDirection(String priority, List<String> headers) {
         boolean winCc =
                 headers.contains("triggerbit") && headers.stream().anyMatch(word -> word.startsWith("fieldinfo"));
+        // Treat a "severity" column as OPC's only if its numbers are too large for a small scale such as 1 to 4.
         mostUrgent = winCc
                 ? WINCC_MOST_URGENT
                 : priority.equals("severity") && largest > WINCC_MOST_URGENT ? OPC_MOST_URGENT : 0;

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  */
 public final class TagList extends ListFile {
 
-    /** As in {@code readymade/tags.py}. */
+    /** The maximum number of tags, as in {@code readymade/tags.py}. */
     private static final int MAX_TAGS = 20_000;
 
     /** The name and scope of each tag so far, to detect duplicates. */

@@ -38,8 +38,8 @@ public final class TagRanges extends ListFile {
     }
 
     /**
-     * Reads the types from the settings and tag lists of the alarm's senders. No range is known if any sender is not a
-     * machine connector, or has Modbus {@code units} with their own {@code read} setting.
+     * Reads the types from the settings and tag lists of the alarm's senders. The result has no ranges if any sender is
+     * not a machine connector, or if any sender has Modbus {@code units} that list their own tags.
      */
     public static TagRanges of(Path folder, ServicesFile file, Microservice alarm) {
         TagRanges ranges = new TagRanges();
@@ -72,7 +72,8 @@ public final class TagRanges extends ListFile {
     /** Returns the sides of a limit, {@code low} or {@code high}, that no value of its tag can violate. */
     public List<String> unreachable(Limit limit) {
         String type = types.getOrDefault(limit.field(), "");
-        // A tag such as "faults bit 3" ranges from false to true. A bit beyond the width of its word is never set.
+        // A tag such as "faults bit 3" selects one bit of an integer (a word), and so is false or true. A bit beyond
+        // the width of the word is never set.
         if (type.isEmpty() && limit.path().word() instanceof TagPath word && isNumber(word.field())) {
             return limit.path().bit() < bits(types.getOrDefault(word.field(), ""))
                     ? limit.unreachable(false, true)
@@ -110,6 +111,7 @@ public final class TagRanges extends ListFile {
         types.merge(Limit.fieldOf(tag), type, (one, other) -> one.equals(other) ? one : "");
     }
 
+    /** Returns the width of an integer type in bits, or 0 for any other type. */
     private static int bits(String type) {
         return switch (type) {
             case "BYTE", "SINT", "USINT" -> 8;

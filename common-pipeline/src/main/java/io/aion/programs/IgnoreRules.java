@@ -37,6 +37,7 @@ final class IgnoreRules {
     }
 
     boolean ignores(String path) {
+        // The last matching pattern decides.
         return rules.reversed().stream()
                 .filter(rule -> rule.paths().matcher(path).matches())
                 .findFirst()
@@ -56,6 +57,7 @@ final class IgnoreRules {
             case "**" -> ".*";
             case "*" -> "[^/]*";
             case "?" -> "[^/]";
+            // Keep a character class as it is. Quote any other character, without its escaping backslash.
             default ->
                 token.length() > 1 && token.startsWith("[")
                         ? token

@@ -44,7 +44,8 @@ public final class Backpressure {
 
     /**
      * Returns the programs (microservices other than built-in rules) whose full queue would block an alarm on a
-     * parallel branch. Programs upstream or downstream of an alarm are excluded, since they are part of its own path.
+     * parallel branch. Excludes the programs upstream or downstream of an alarm, and those that drop their oldest
+     * kanban instead of blocking.
      */
     public List<String> alarmBlockers() {
         return file.microservices().values().stream()
@@ -64,8 +65,8 @@ public final class Backpressure {
     }
 
     /**
-     * Adds every service that local edges lead to, in the direction that the two functions select, and returns the same
-     * set.
+     * Adds to the set every service that can be reached from it over local edges, and returns the same set. The edges
+     * are followed downstream if {@code from} is an edge's source, and upstream if it is the target.
      */
     private Set<String> reachable(Set<String> found, Function<Edge, String> from, Function<Edge, String> to) {
         int before = -1;

@@ -7,7 +7,7 @@ import io.aion.topology.Names;
  *
  * @param device the target device, or empty for this one
  * @param service the next service
- * @param number its instance number, from 1
+ * @param number the instance number of that service, from 1
  * @param urgent whether the kanban overtakes others on the way to that device
  */
 public record Destination(String device, String service, int number, boolean urgent) {
@@ -22,7 +22,10 @@ public record Destination(String device, String service, int number, boolean urg
         return device.isEmpty();
     }
 
-    /** Returns a copy with normal priority. Its queue may still hold kanban from before the route became urgent. */
+    /**
+     * Returns a copy with normal priority. The queue of that copy may still hold kanban from before the route became
+     * urgent.
+     */
     public Destination withNormalPriority() {
         return new Destination(device, service, number);
     }

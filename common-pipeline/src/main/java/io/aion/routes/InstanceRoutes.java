@@ -50,8 +50,8 @@ public final class InstanceRoutes {
     }
 
     /**
-     * Returns which of a sender's keys are sent in memory. All targets of such a key must be local and have
-     * {@code inMemory: yes}.
+     * Returns which of a sender's connection keys use in-memory queues. A key does if all its targets are on this
+     * device and have {@code inMemory: yes}.
      */
     public InMemoryKeys inMemoryKeys(Microservice sender) {
         Map<String, Boolean> entries = new TreeMap<>(Map.of(Kanban.DEFAULT_KEY, false));
@@ -98,9 +98,15 @@ public final class InstanceRoutes {
     }
 
     /**
-     * Returns whether a kanban with this key ends its flow at the service. It does if the service has no next services,
-     * if its entry is an empty list, or if the key is {@code default} and has no entry. A kanban with any other key
-     * that has no route goes to the queue {@code unrouted}.
+     * Returns whether a kanban with this key ends its flow at the service. That is so in three cases:
+     *
+     * <ul>
+     *   <li>The service is unknown or has no next services.
+     *   <li>The entry that applies to the key is an empty list.
+     *   <li>The key is {@code default} and has no entry.
+     * </ul>
+     *
+     * <p>Any other kanban without a route goes to the queue {@code unrouted}.
      */
     public boolean endsFlow(String service, String key) {
         Microservice source = file.microservices().get(service);
@@ -136,8 +142,9 @@ public final class InstanceRoutes {
     }
 
     /**
-     * Chooses one instance of each next service: the first, or the one with the sender's number, which wraps around at
-     * the receiver's scale. Skips local services without a queue.
+     * Chooses one instance of each next service. Depending on the entry's pattern, that is either instance 1 or the
+     * instance with the sender's number. A number above the receiver's scale wraps around. Skips local services without
+     * a queue.
      */
     private Set<Destination> resolve(List<Next> entry, int number) {
         Set<Destination> targets = new LinkedHashSet<>();

@@ -9,12 +9,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mutable copy of one state entry of an {@code alarm}. The keys and phase names are persisted and must not change.
- * Times are in epoch milliseconds.
+ * A mutable copy of one state entry of an {@code alarm} rule. The keys and phase names are persisted and must not
+ * change. Times are in epoch milliseconds.
  *
- * <p>Each series (one value of {@code by}, such as a machine) has one main entry that is normal, pending or raised. It
- * may also have a copy of an alarm that cleared unacknowledged, and a copy of a shelved (temporarily suppressed) alarm,
- * called its shelf. The copies are separate entries, so that readings don't rewrite them and a shelf has its own timer.
+ * <p>Each series (one value of the field {@code by}, such as a machine) has one main entry that is normal, pending or
+ * raised. A series may have two more entries. One is a copy of an alarm that cleared unacknowledged. The other is a
+ * copy of a shelved (temporarily suppressed) alarm, called its shelf. As separate entries, the copies are not rewritten
+ * by each reading, and a shelf has its own timer.
  *
  * <p>An alarm is <em>pending</em> while its condition holds but its delay has not passed yet. Delays are measured in
  * <em>event time</em>, which comes from the kanban and not from this device's clock.
@@ -56,7 +57,10 @@ final class AlarmEntry {
 
     /** When the alarm's condition began to hold. */
     long since;
-    /** When a pending alarm is raised, a raised one is cleared by {@link #clearing}, or a shelf expires. */
+    /**
+     * When the running delay ends. At that time, a pending alarm is raised, a raised alarm with a {@link #clearing} is
+     * cleared, or a shelf expires.
+     */
     long deadline;
     /** The text with which the alarm was raised. */
     String text;
@@ -68,7 +72,7 @@ final class AlarmEntry {
     /** The last kanban while a raised alarm waits for its clear delay, {@code clearAfter}; otherwise null. */
     @Nullable
     Kanban clearing;
-    /** When the wait for {@code clearAfter} began; {@link Long#MIN_VALUE} in the state of an earlier release. */
+    /** When the clear delay began; {@link Long#MIN_VALUE} if an earlier release stored the entry without this time. */
     long clearingSince;
 
     /**
@@ -80,17 +84,17 @@ final class AlarmEntry {
     /** Whether the alarm was raised while shelved, so that no kanban announced it. */
     boolean muted;
     /**
-     * With {@code limits}: whether the alarm's row in the limits file names its machine, instead of applying to all.
+     * Whether the alarm's row in the limits file names this machine, instead of applying to all machines. Used only
+     * with {@code limits}.
      */
     boolean ownRow;
     /**
-     * With {@code limits}: the {@link #SIDE} when the delay began. An invalid value in between does not restart the
-     * delay.
+     * The {@link #SIDE} that was violated when the delay began. It lets the delay continue across an invalid value.
+     * Used only with {@code limits}.
      */
     String initialSide;
     /** Who acknowledged the alarm or, on a shelved copy, who shelved it. */
     ListedAlarm.@Nullable Seen seen;
-    /** The reason for shelving. */
     String reason;
 
     AlarmEntry(Map<String, @Nullable Object> value) {
@@ -130,7 +134,7 @@ final class AlarmEntry {
         return text(Metadata.object(value.get("metadata")), SIDE);
     }
 
-    /** Returns the text or priority that the kanban got from its row in the limits file, or else the fallback. */
+    /** Returns the alarm's text or priority as set by its row in the limits file, or else the fallback. */
     String rowValue(String key, String fallback) {
         return Objects.toString(Metadata.object(kanban.metadata().get("alarm")).get(key), fallback);
     }
@@ -144,7 +148,7 @@ final class AlarmEntry {
         return phase == Phase.PENDING || phase == Phase.SHELVED || clearing != null;
     }
 
-    /** Returns whether the last kanban is known to have come from a different microservice. */
+    /** Returns whether the last kanban is known to have come from a microservice other than the given one. */
     boolean isOtherSender(String microservice) {
         return !latestSender.isEmpty() && !microservice.isEmpty() && !microservice.equals(latestSender);
     }
@@ -158,8 +162,8 @@ final class AlarmEntry {
     }
 
     /**
-     * Adapts a running delay to new settings, and returns the timer's new due time. A delay that is already exceeded
-     * ends now, because the next rule would reject a backdated output as late.
+     * Adapts a running delay to new settings, and returns the timer's new due time. If the new delay has already
+     * passed, it ends now. An earlier end would backdate the output, and a downstream rule would reject it as late.
      *
      * @param due the timer's current due time. It is on the clock of {@code now}, while {@link #deadline} is in event
      *     time
@@ -170,6 +174,7 @@ final class AlarmEntry {
             return due;
         }
         long wanted = start + (phase == Phase.PENDING ? delay : clearAfter);
+        // Move the deadline and the timer by the same amount, but do not move the timer into the past.
         long shift = Math.max(wanted - deadline, Math.min(0, now - due));
         deadline += shift;
         return due + shift;

@@ -5,13 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates one reading for the alarm of one series, such as one machine. It checks whether the reading is late or its
- * source's clock has jumped, and then decides whether it starts or ends the alarm.
+ * Evaluates one reading for the alarm of one series, such as one machine. This class first checks whether the reading
+ * is late or its source's clock has jumped. It then decides whether the reading starts or ends the alarm.
  *
  * <p>An alarm is normal until its condition holds, then pending until its delay has passed, and then raised. Clearing
- * may have a delay too, during which {@code alarm.clearing} is set. For an alarm on a {@link Limit}, a value's side
- * says whether it is too high, too low, invalid or OK. The parameter {@code group} holds the fields that identify the
- * series.
+ * may have a delay too, during which {@link AlarmEntry#clearing} is set. For an alarm on a {@link Limit}, a value's
+ * side says whether it is too high, too low, invalid or OK. The parameter {@code group} holds the fields that identify
+ * the series.
  *
  * <p>A reading may be older than the latest one for three reasons. If its source's clock was set back, the alarm
  * follows that clock. If the reading took a slower path through the pipeline, it was overtaken, and must not end an
@@ -33,8 +33,8 @@ final class AlarmReading {
     record MachineTime(StateEntry clock, long time, boolean jumped, boolean overtaken) {}
 
     /**
-     * How long a sensor fault must last to raise the alarm, in milliseconds. It bridges a single failed reading, and
-     * replaces the limit's own delay, which may be long.
+     * How long a sensor fault must last to raise the alarm. This delay ignores a single failed reading. It replaces the
+     * limit's own delay, which may be long.
      */
     private static final long FAULT_DELAY = 5_000;
 
@@ -61,14 +61,14 @@ final class AlarmReading {
     Step byCondition(Map<String, Object> group, long now) {
         long eventTime = settings.series.eventTime(input, alarm.latest);
         if (followClock(eventTime) && (alarm.phase != Phase.NORMAL || settings.isSilence())) {
-            // An old reading may start an alarm, but must not end one that a newer reading started.
+            // An overtaken reading must not end an alarm that a newer reading started.
             return step.toStep(state.due(name));
         }
         long time = advance(eventTime, group, now);
         try {
             evaluate(new Scope(eventTime, input.sender(), settings.context.zone(), new Budget()), time);
         } catch (RuleRefusalException e) {
-            // It is unknown whether the condition is over, so the clearAfter delay starts again.
+            // The condition could not be evaluated, so it may still hold. Cancel any running clear delay.
             if (alarm.clearing == null) {
                 throw e;
             }
@@ -77,7 +77,10 @@ final class AlarmReading {
         return state.withEvictions(step.toStep(now + alarm.deadline - time));
     }
 
-    /** Advances an entry that only tracks a machine's clock. Like any alarm, it rejects a late reading. */
+    /**
+     * Advances an entry that only tracks a machine's clock, and returns the reading's position on that clock. Rejects a
+     * late reading.
+     */
     MachineTime machineTime() {
         long before = alarm.latest;
         long eventTime = settings.series.eventTime(input, before);
@@ -88,8 +91,8 @@ final class AlarmReading {
     }
 
     /**
-     * Evaluates one tag (machine value) against its limit, using a kanban from {@link LimitRule}. The caller must check
-     * the state's size limit.
+     * Evaluates one tag (machine value) against its limit, using the small kanban that {@link LimitRule} builds for
+     * that tag. The caller must check the state's size limit.
      *
      * @param ownRow whether the limit is specific to this machine
      * @param value null if the reading lacks the tag, in which case only time advances
@@ -111,7 +114,7 @@ final class AlarmReading {
         if (behind || machine.jumped()) {
             alarm.jumpTo(machine.time());
         }
-        // Outputs are dated no earlier than the last operator action (actedAt), so keep that time out of the future.
+        // Outputs are dated no earlier than the last operator action, so do not let that time lie in the future.
         alarm.actedAt = Math.min(alarm.actedAt, input.arrived());
         long time = advance(machine.time(), group, now);
         alarm.ownRow = ownRow;
@@ -142,11 +145,12 @@ final class AlarmReading {
         }
         alarm.actedAt = Math.min(alarm.actedAt, input.arrived());
         alarm.clock = clock.value();
-        // A kanban that a compute rule has joined with its stored fields is the newest state, whatever its time.
+        // With JOINED, an upstream compute rule has added the fields that it remembers. Such a kanban is always the
+        // newest state, whatever its time.
         return overtaken && !(samePath && settings.context.arrival() == ArrivalOrder.JOINED);
     }
 
-    /** Processes the deadlines before the reading, and returns the reading's effective time. */
+    /** Processes the deadlines that passed before the reading, and returns the reading's effective time. */
     private long advance(long eventTime, Map<String, Object> group, long now) {
         alarm.latestSender = eventTime < alarm.latest ? alarm.latestSender : input.sender();
         long time = Math.max(eventTime, alarm.latest);

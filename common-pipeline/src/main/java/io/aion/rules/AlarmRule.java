@@ -23,9 +23,12 @@ import org.jspecify.annotations.Nullable;
  * {@code by}, usually one machine. Cameras and MQTT devices count as machines. This class finds the entry for each
  * kanban. It passes readings to {@link AlarmReading}, and timers and operator actions to {@link AlarmStep}.
  *
- * <p>An alarm that belongs to no named machine uses the shared entry, whose name has no machine in it. Besides its main
- * entry, a series may have two copies: one while an operator has shelved (temporarily suppressed) the alarm, and one
- * for an alarm that cleared unacknowledged. A machine's former name is the one it had before its connector was renamed.
+ * <p>An alarm that belongs to no named machine uses the shared entry, whose name contains no machine.
+ *
+ * <p>Besides its main entry, a series may have two copies. One exists while an operator has shelved (temporarily
+ * suppressed) the alarm. The other holds an alarm that cleared unacknowledged.
+ *
+ * <p>A machine's former name is the name that it had before its connector was renamed.
  */
 sealed class AlarmRule implements Rule permits LimitRule {
 
@@ -44,8 +47,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
         series = settings.series;
         sources = written.context.sources();
         origins = new OriginWatch(written);
-        // If an upstream rule without 'by' keeps or aggregates all fields of the condition, they belong to no single
-        // machine, and so share one alarm.
+        // An upstream rule without 'by' merges the values of all machines. If all fields of the condition come from
+        // such a rule, they belong to no single machine, so there is only one alarm.
         boolean joined = !settings.fields.isEmpty()
                 && settings.fields.stream().map(sources::groupOf).allMatch(""::equals);
         perMachine = series.by().isEmpty() && !settings.isSilence() && !written.combines() && !joined;
@@ -121,8 +124,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
     }
 
     /**
-     * Returns the machine whose alarm the input belongs to, or an empty string for the shared, unnamed entry. A rule's
-     * only machine stays unnamed, unless the kanban or an existing entry names it.
+     * Returns the machine that the input belongs to, or an empty string if the input uses the shared entry. If only one
+     * machine feeds the rule, it uses the shared entry, unless the kanban or an existing entry names that machine.
      */
     private String machineOf(RuleState state, RuleInput input) {
         String machine = machineOf(input.metadata(), input.sender());
@@ -137,8 +140,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
     private String machineOf(Map<String, @Nullable Object> metadata, String sender) {
         // An explicit machine.name takes precedence over a camera or an MQTT device.
         String device = MachineId.info(metadata).containsKey("name") ? "" : Origin.device(metadata);
-        // The field "window" marks the output of a window rule. Its sender is a rule and not a machine, so it has a
-        // source only if exactly one feeds that sender.
+        // The field "window" marks the output of a window rule. That rule is not a machine, so its output has a source
+        // only if exactly one source feeds it.
         String source = metadata.containsKey("window")
                 ? sources.bySender().getOrDefault(sender, "")
                 : MachineId.isReading(metadata) ? sources.sourceOf(sender) : "";
@@ -159,6 +162,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
                 all.add(new AlarmReading(settings, state, name, named).byCondition(group, now));
             }
         });
+        // If no alarm is raised, evaluate the reset against the shared entry.
         return all.written().isEmpty()
                 ? new AlarmReading(settings, state, settings.entryPrefix() + series.prefix(), input)
                         .byCondition(Map.of(), now)
@@ -174,6 +178,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
         return listed.size() == 1 ? listed.getFirst() : fallback;
     }
 
+    /** Returns the entry names of the series that are in the alarm list and whose group matches the filter. */
     private static Stream<String> listed(RuleState state, Predicate<Map<String, @Nullable Object>> by) {
         return state.entries().keySet().stream()
                 .filter(name -> AlarmEntry.isListed(state.value(name))
@@ -198,7 +203,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
                 return known;
             }
         }
-        // Whether the alarm in the shared entry, or its shelved or unacknowledged copy, came from this machine.
+        // Find out whether the alarm in the shared entry, or else its shelved or unacknowledged copy, came from this
+        // machine. An alarm without a group is attributed by its stored kanban, or else by its sender.
         boolean continues = Stream.of("", AlarmStep.SHELF, AlarmStep.UNSEEN)
                 .map(copy -> state.value(copy + shared))
                 .filter(entry -> entry.containsKey("metadata"))
@@ -212,6 +218,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
         return continues ? shared : machineEntry(machine);
     }
 
+    /** Removes the matching series at an operator's request, and reports their raised alarms as cleared. */
     Step forget(RuleState state, Predicate<String> names, OperatorAction action, RuleInput input) {
         return drop(state, names, input.time(), Map.of("user", action.user(), "reason", "forgotten"));
     }
@@ -245,6 +252,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
                 alarm.kanban = Kanban.of(group);
                 alarm.text = settings.text(group, alarm.sender);
             }
+            // If nothing was erased, return the stored entry itself, so that it is not rewritten.
             return alarm.value().equals(new AlarmEntry(entry).value()) ? entry : alarm.value();
         });
     }

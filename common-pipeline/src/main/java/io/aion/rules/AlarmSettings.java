@@ -31,9 +31,10 @@ final class AlarmSettings {
 
     final Series series;
     final RuleContext context;
-    /** How long the condition ({@code for}) or the silence ({@code silence}) must last. */
+    /** How long the condition must hold (the setting {@code for}), or how long the {@code silence} must last. */
     final long delay;
 
+    /** How long the condition must be over before the alarm clears. */
     final long clearAfter;
     final Expiry expiry;
     /**
@@ -43,6 +44,7 @@ final class AlarmSettings {
     final String priority;
 
     final boolean hasLimits;
+    /** The alarm's message: a template if {@link #hasText}, and otherwise a default text. */
     final String text;
     final boolean hasText;
     /** The top-level fields that {@code when} reads. */
@@ -71,6 +73,7 @@ final class AlarmSettings {
                         .distinct()
                         .toList();
         boolean silence = settings.has("silence");
+        // The fallback 1 keeps an invalid 'silence' from also causing the error below.
         delay = silence ? settings.millis("silence", 1) : settings.millis("for", 0);
         if (silence && delay == 0) {
             settings.fault("'silence' must be longer than 0", "as in: 30s", "silence");
@@ -114,8 +117,8 @@ final class AlarmSettings {
     }
 
     /**
-     * Returns whether a kanban clears a raised alarm. It never does while {@code when} holds, or the next kanban would
-     * raise it again.
+     * Returns whether a kanban clears a raised alarm. No kanban does while {@code when} holds, because the next kanban
+     * would raise the alarm again.
      */
     boolean clears(Map<String, @Nullable Object> metadata, Scope scope) {
         if (until.isEmpty()) {
@@ -144,7 +147,10 @@ final class AlarmSettings {
         return hasText ? fillIn(text, metadata, sender) : text;
     }
 
-    /** Fills in the placeholders of a text. One without a value is left as written, unless it is optional. */
+    /**
+     * Fills in the placeholders of a text. A placeholder without a value is left as written or, if it is optional,
+     * removed.
+     */
     static String fillIn(String text, Map<String, @Nullable Object> metadata, String sender) {
         return PLACEHOLDER.matcher(text).replaceAll(found -> {
             String path = found.group(1);
@@ -172,6 +178,7 @@ final class AlarmSettings {
         }
         boolean upper = raises.group(2).equals(">");
         int order = new BigDecimal(clears.group(3)).compareTo(new BigDecimal(raises.group(3)));
+        // They overlap if both compare in the same direction, or if the clear limit lies beyond the raise limit.
         if (raises.group(2).equals(clears.group(2)) || (upper ? order > 0 : order < 0)) {
             settings.warning(
                     "holds for values that raise the alarm, and those do not clear it",

@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  * it ("seen"), or shelve it, which suppresses it for a time. The outputs are the same whether a timer or a later kanban
  * reveals that a deadline has passed.
  *
- * <p>An alarm that is raised while shelved is muted: no kanban announces it until the shelving ends. A silence alarm
- * reports that no kanban arrive. With the setting {@code limits}, each alarm belongs to a tag (machine value) in a CSV
- * file of bounds.
+ * <p>An alarm that is raised while shelved is muted: no kanban announces it until the shelving ends. A silence alarm is
+ * raised when kanban stop arriving. With the setting {@code limits}, each alarm belongs to a tag (machine value) in a
+ * CSV file of bounds.
  */
 final class AlarmStep {
 
     static final String RAISED = "raised";
     static final String CLEARED = "cleared";
     /**
-     * The keys that are always logged but routed only if {@code nextService} names them, so that they never reach a
-     * {@code default} target such as a mailer.
+     * The connection keys of the outputs that report operator actions. These outputs are always logged, but routed only
+     * if {@code nextService} names their key. They therefore never reach a {@code default} target such as a mailer.
      */
     static final Set<String> ON_REQUEST = Set.of("seen", "shelved", "unshelved");
 
-    /** Marks an alarm that ends because nothing checks it any more. */
+    /** The extra output fields of an alarm that ends because its condition or limit was removed. */
     static final Map<String, String> REMOVED = Map.of("reason", "removed");
 
     // The prefixes of the state entries that hold an unacknowledged or a shelved copy of the alarm (see AlarmEntry).
@@ -70,7 +70,7 @@ final class AlarmStep {
         shelf = load(SHELF + name);
     }
 
-    /** Returns the name of the series that an entry belongs to. */
+    /** Returns the name of the series that an entry belongs to, which is also the name of its main entry. */
     static String seriesOf(String entry) {
         return entry.startsWith(UNSEEN) || entry.startsWith(SHELF) ? entry.substring(entry.indexOf('\n') + 1) : entry;
     }
@@ -92,7 +92,8 @@ final class AlarmStep {
 
     /** Applies an operator's action. It has no effect if the alarm no longer exists. */
     Step apply(OperatorAction action, long time, long now) {
-        // With the setting 'time', the alarm's deadline is on the source's clock, which an action does not advance.
+        // With the setting 'time', the alarm's deadline is on the source's clock. An operator's action does not advance
+        // that clock, so use the time of the last reading.
         passDeadlines(settings.series.time().isEmpty() ? time : alarm.latest, time);
         AlarmEntry shown = shown();
         if (shown != null && action.kind() == OperatorAction.Kind.SHELVE) {
@@ -116,7 +117,7 @@ final class AlarmStep {
         return outputs;
     }
 
-    /** Returns the series as it appears in the alarm list, if it does. */
+    /** Returns the series as it appears in the alarm list, or empty if it is not listed. */
     Optional<ListedAlarm> listed() {
         AlarmEntry shown = shown();
         if (shown == null) {
@@ -161,8 +162,8 @@ final class AlarmStep {
     }
 
     /**
-     * Raises a pending alarm, or clears an alarm whose clear delay is over. An unacknowledged alarm stays listed as a
-     * copy.
+     * Raises a pending alarm, or clears an alarm whose clear delay is over. An alarm that clears unacknowledged stays
+     * in the alarm list as a copy.
      */
     void reachDeadline() {
         if (alarm.phase == Phase.PENDING) {
@@ -247,7 +248,8 @@ final class AlarmStep {
         }
         fields.putAll(new TreeMap<>(extra));
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(trigger.metadata());
-        // Take the field "aion-snapshot" from the kanban that raised the alarm, so that all its outputs carry the same.
+        // Take the field "aion-snapshot" from the kanban that raised the alarm, so that all outputs of this alarm refer
+        // to the same camera picture.
         metadata.compute("aion-snapshot", (_, _) -> entry.kanban.metadata().get("aion-snapshot"));
         fields.forEach((field, value) -> Metadata.put(metadata, "alarm." + field, value));
         // Never date an output before an operator's last action, or a downstream alarm would reject it as late.
@@ -288,7 +290,11 @@ final class AlarmStep {
         }
     }
 
-    /** Returns the collected outputs and changes. With {@code limits}, a tag in its normal phase keeps no entry. */
+    /**
+     * Returns the collected outputs and changes. With {@code limits}, a tag in its normal phase keeps no entry.
+     *
+     * @param due when the alarm's timer is due, if it has a deadline
+     */
     Step toStep(long due) {
         if (settings.hasLimits && alarm.phase == Phase.NORMAL) {
             remove(name);

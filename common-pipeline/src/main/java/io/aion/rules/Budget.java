@@ -1,13 +1,16 @@
 package io.aion.rules;
 
 /**
- * Limits the work that one kanban may cause in a rule and, after a {@code split}, in the following rules that are
- * committed together with it. It counts work instead of measuring time, so that the result does not depend on the
- * device's load. Not thread-safe.
+ * Limits the work that one kanban may cause in a rule. After a {@code split}, the same budget also covers the
+ * downstream rules that are committed together with that rule. The budget counts work instead of measuring time, so
+ * that the result does not depend on the device's load. Not thread-safe.
  */
 public final class Budget {
 
-    /** The maximum growth, as measured by {@link Metadata#size}. A commit needs about five times as much heap. */
+    /**
+     * The maximum amount by which the outputs may exceed the input, as measured by {@link Metadata#size}. Committing
+     * them needs about five times as much heap.
+     */
     private static final long MAX_BYTES = 4 << 20;
 
     private static final int MAX_PARTS = 10_000;
@@ -39,7 +42,7 @@ public final class Budget {
     /**
      * Checks the limits.
      *
-     * @throws RuleRefusalException with the cause and advice, if one is exceeded
+     * @throws RuleRefusalException with the cause and advice, if a limit is exceeded
      */
     public void check() {
         if (bytes > MAX_BYTES) {

@@ -20,12 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ComputeRule implements Rule {
 
-    /** The maximum length of a split list, which equals the output limit of any handler. */
+    /** The maximum length of a list that is split. No microservice may send more outputs than this for one kanban. */
     private static final int MAX_ELEMENTS = 1_000;
 
     /** Copying this many fields is charged to the budget as one expression step. */
     private static final int FIELDS_IN_STEP = 16;
 
+    /** The path of the list to split, or empty. */
     private final String split;
     private final ZoneId zone;
     private final FieldKeeper keeper;
@@ -79,7 +80,7 @@ final class ComputeRule implements Rule {
                 kept.join(group, outputs.getLast().metadata());
             }
         }
-        // Lets mixingAlert warn if the kept values of two machines get mixed.
+        // Record which machine the kept values came from, for the health alert about mixed machines.
         kept.recordOrigin(input);
         return kept.step(outputs.stream().map(edits::drop).toList(), input.time(), now);
     }
@@ -99,16 +100,16 @@ final class ComputeRule implements Rule {
         return keeper.origins.report(now);
     }
 
-    /** Removes the state entry whose timer is due, because this rule's only timers are those for expiry. */
+    /** Removes the state entry whose timer is due. This rule uses timers only to expire entries. */
     @Override
     public Step wake(RuleState state, String name, long now) {
         return new Step(List.of(), Map.of(), Set.of(name));
     }
 
     /**
-     * Charges an output's size to the budget, and returns the remaining allowance.
+     * Charges an output's size to the budget, and returns how many bytes are still free of charge.
      *
-     * @param allowance the bytes that are still free of charge; initially the size of the input
+     * @param allowance the bytes that are free of charge before this output; initially the size of the input
      */
     private long charge(Budget budget, long size, long allowance) {
         if (!split.isEmpty()) {

@@ -19,9 +19,7 @@ final class Counter {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
-    // The keys of the notes, the state between calls. STEP is the last normal rise, and STEP_MILLIS its duration. After
-    // a decrease, LEVEL is the value before it, COUNTED the gain added since, and PENDING the gain that awaits
-    // confirmation.
+    // The keys of the state that is kept between calls.
     private static final String STEP = "step";
     private static final String STEP_MILLIS = "stepMillis";
     private static final String LEVEL = "level";
@@ -56,6 +54,7 @@ final class Counter {
         }
         if (notes.get(LEVEL) instanceof Number level
                 && isRebound(Decimals.of(level).subtract(Decimals.of(last)), rise, notes)) {
+            // The fall was a bad reading. Count from the value before it, and take back the gain counted since.
             BigDecimal gain = Decimals.of(value).subtract(Decimals.of(level));
             return new Change(
                     gain.max(ZERO), Decimals.stored(notes, COUNTED), gain.signum() < 0 ? level : value, Map.of());
@@ -68,8 +67,8 @@ final class Counter {
     }
 
     /**
-     * Handles a repeated value, which confirms a reset, since a machine may be idle after it. A repeated 0 does not,
-     * because a disconnected meter also reads 0.
+     * Handles a repeated value. It confirms a preceding reset, since a machine may be idle after a reset. A repeated 0
+     * confirms nothing, because a disconnected meter also reads 0.
      */
     private static Change repeated(Number value, Map<String, @Nullable Object> notes) {
         BigDecimal pending = Decimals.stored(notes, PENDING);
@@ -98,6 +97,7 @@ final class Counter {
         BigDecimal step = Decimals.stored(notes, STEP);
         BigDecimal onePercent = before.abs().movePointLeft(2);
         if (isAfterSpike(before.subtract(step), step, step.subtract(fall))) {
+            // The last rise was a bad reading. Take it back, and count only the rise above the value before it.
             return new Change(step.subtract(fall), step, value, Map.of());
         }
         // A fall of up to 10 % is not a reset. If it is also within 1 % or 10 counts, it is jitter and is ignored.
@@ -110,6 +110,7 @@ final class Counter {
         Optional<BigDecimal> wrap = wrap(fall, bits)
                 .filter(rise ->
                         atMost(rise, usual) || !atMost(Decimals.of(value).abs(), usual));
+        // After a reset, the counter has risen from 0 to its current value.
         BigDecimal gain = wrap.orElse(small ? ZERO : Decimals.of(value).max(ZERO));
         // Defer a large gain until the next value confirms it. Otherwise the caller might send its total before the
         // gain could be corrected.
@@ -132,8 +133,11 @@ final class Counter {
     }
 
     /**
-     * Returns whether the counter has fallen back to the level from which it jumped. Level and jump must both exceed
-     * 100, and the value may lie above the level by 1 % of the smaller of them.
+     * Returns whether the counter has fallen back to the value from which it jumped. That value and the jump must both
+     * exceed 100.
+     *
+     * @param above how far the counter now lies above that value; at most 1 % of the value or of the jump, whichever is
+     *     smaller
      */
     private static boolean isAfterSpike(BigDecimal level, BigDecimal jump, BigDecimal above) {
         BigDecimal smaller = level.min(jump);

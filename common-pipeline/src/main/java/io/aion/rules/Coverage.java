@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
  * Reports which limits of an alarm rule are being checked. A limit is blind if it can't raise its alarm, for example
  * because its tag (machine value) does not arrive. The absence of an alarm then does not mean that all is well.
  *
- * <p>The code calls a limit a row, after the limits file, and its low and high bounds its sides. A mark is a
- * {@link LastReading} constant that says whether a limit could be checked, or why not.
+ * <p>Each limit is a row of the limits file. Its sides are its low and high bounds. A mark is a {@link LastReading}
+ * constant that says whether a limit could be checked, or why not.
  *
  * @param limits the total number of limits, counting each machine, tag and level
  * @param blind the limits that are not being checked, ordered by machine
@@ -31,10 +31,13 @@ public record Coverage(int limits, List<Blind> blind) {
      * @param machine the machine's name; empty if the rule has only one
      * @param tag the tag; empty if the entry covers several limits
      * @param limits the number of limits that the entry covers
-     * @param cause {@code unheard}, {@code silent}, {@code waiting}, {@code missing}, {@code invalid}, {@code stale},
-     *     {@code dependent} or {@code impossible}
+     * @param cause {@code unheard} (the machine never sent a reading), {@code silent} (it stopped sending),
+     *     {@code waiting} (for its next full reading), {@code missing} (its readings lack the tag), {@code invalid}
+     *     (the value is unusable), {@code stale} (the tag stopped arriving), {@code dependent} (another required tag is
+     *     unusable) or {@code impossible} (the tag's type can't violate the limit)
      * @param reason the cause in readable form
-     * @param trouble whether to raise a health alert; false if an alarm reports it already, or if it may be intended
+     * @param trouble whether to raise a health alert; false if an alarm reports the cause already, or if it may be
+     *     intended
      */
     public record Blind(String machine, String tag, int limits, String cause, String reason, boolean trouble) {
 
@@ -81,7 +84,7 @@ public record Coverage(int limits, List<Blind> blind) {
             count += rows.size();
             for (int i = 0; i < marks.length; i++) {
                 Limit row = rows.get(i);
-                // Find the bounds that the tag's type can't violate. The mark CANNOT_RING is only given to a boolean
+                // Find the bounds that the tag's type can't violate. The mark UNREACHABLE is only given to a boolean
                 // tag, so its range is false to true.
                 List<String> sides = marks[i] == LastReading.CANNOT_RING
                         ? row.unreachable(false, true)
@@ -100,7 +103,8 @@ public record Coverage(int limits, List<Blind> blind) {
                     .forEach(i -> arriving.add(rows.get(i).key()));
             blind.addAll(blind(machine.getKey(), machine.getValue(), rows, marks));
         }
-        // No health alert for a missing tag that another machine sends: different kinds of machines may share a list.
+        // If a limit for all machines lacks its tag on this machine, but another machine sends that tag, raise no
+        // health alert. Different kinds of machines may share one limits file.
         blind.replaceAll(entry -> entry.cause().equals("missing")
                         && arriving.contains(entry.tag())
                         && !limits.hasOwnRow(entry.machine(), entry.tag())
@@ -119,10 +123,7 @@ public record Coverage(int limits, List<Blind> blind) {
         return limits - blind.stream().mapToInt(Blind::limits).sum();
     }
 
-    /**
-     * Returns the status of each limit as a {@link LastReading} constant, taking the best status among the machine's
-     * senders.
-     */
+    /** Returns the mark of each limit. If the machine has several senders, the best of their marks applies. */
     private static char[] marks(Limits.Rows rows, List<LastReading> senders, long now) {
         char[] best = new char[rows.limits().size()];
         boolean active = senders.stream().anyMatch(reading -> !reading.isSilent(now));
@@ -163,8 +164,8 @@ public record Coverage(int limits, List<Blind> blind) {
                 String reason = "the tag of its condition or limit is bad or missing";
                 tags.forEach(tag -> blind.add(new Blind(machine, tag, 1, "dependent", reason, true)));
             } else {
-                // If all tags are invalid, report them as one entry. A window rule sends only nulls while its machine
-                // is unreachable.
+                // The mark is NULL or INVALID. If it applies to all tags, report them as one entry. This happens behind
+                // a window rule, which sends only nulls while its machine is unreachable.
                 List<String> named = tags.size() > 1 && tags.size() == rows.size() ? List.of("") : tags;
                 named.forEach(tag -> blind.add(new Blind(
                         machine,
@@ -172,7 +173,7 @@ public record Coverage(int limits, List<Blind> blind) {
                         tags.size() / named.size(),
                         "invalid",
                         "no valid value",
-                        // The other mark here, INVALID, already raises an alarm.
+                        // Only NULL needs a health alert, because an INVALID value raises the tag's alarm.
                         mark == LastReading.NULL)));
             }
         });

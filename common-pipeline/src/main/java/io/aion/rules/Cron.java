@@ -129,6 +129,7 @@ final class Cron {
         int offset = field.start();
         for (String part : field.group().split(",", -1)) {
             Matcher range = RANGE.matcher(part);
+            // -1 marks an invalid part, which fails the range check below.
             int from = -1;
             int to = -1;
             if (range.matches()) {

@@ -10,7 +10,10 @@ final class Decimals {
 
     private Decimals() {}
 
-    /** Converts a number. Only integer types get the scale 0, so a sum is an integer only if all its values were. */
+    /**
+     * Converts a number to a decimal. Only integer types get the scale 0. A sum therefore has the scale 0, and becomes
+     * an integer again, only if all its values were integers.
+     */
     static BigDecimal of(Number number) {
         return switch (number) {
             case BigInteger integer -> new BigDecimal(integer);

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supervises one evaluation of a JSONata expression, node by node. It fails where JSONata would silently continue: on a
- * missing field, a rounded integer or an endless loop. It counts steps instead of time, so that the result does not
- * depend on the device's load.
+ * Supervises one evaluation of a JSONata expression, node by node. It aborts the evaluation where JSONata would
+ * silently continue: on a missing field, a rounded integer or an endless loop. It counts steps instead of time, so that
+ * the result does not depend on the device's load.
  */
 final class Evaluation {
 
@@ -46,6 +46,7 @@ final class Evaluation {
 
     private final Set<Symbol> optional;
     private final Set<String> fields;
+    /** The nodes that are being evaluated, innermost first. */
     private final Deque<Symbol> stack = new ArrayDeque<>();
     private final Budget budget;
     /** The retained bytes at the time when each open node was entered. */
@@ -55,15 +56,15 @@ final class Evaluation {
     private int steps;
     private String failure = "";
     /**
-     * The last field that was null, to explain a failure. It is reset when the evaluation leaves the node that used it,
-     * at {@code nullDepth}.
+     * The last field that was null, to explain a failure. It is reset when the evaluation leaves the node that used the
+     * field. {@link #nullDepth} is the depth of that node.
      */
     private String nullField = "";
 
     private int nullDepth;
 
     /**
-     * Creates the supervisor.
+     * Creates the guard for one evaluation.
      *
      * @param optional the nodes that may refer to a missing field
      * @param fields the top-level field names of the metadata
@@ -99,6 +100,7 @@ final class Evaluation {
         if (!nullField.isEmpty()) {
             return nullField + " is null";
         }
+        // JSONata's own errors have a code such as T1006.
         if (!(thrown instanceof JException known) || !known.getError().matches("[A-Z][0-9]+")) {
             // Name only the function, because a Java exception's message may contain personal data.
             return stack.stream()
@@ -118,6 +120,7 @@ final class Evaluation {
     }
 
     private void enter(Symbol node) {
+        // Nodes that $eval has just created are not corrected yet. They count as not optional.
         Corrections.apply(node, false);
         stack.push(node);
         retainedBefore.push(retained);
@@ -159,8 +162,8 @@ final class Evaluation {
     }
 
     /**
-     * Accounts for the memory of a result. A list or object may retain all values created for it, while any other
-     * result releases them.
+     * Adds the memory of a result to the retained bytes, and charges the node to the budget. A list or object may
+     * retain all values that were created for it, while any other result releases them.
      */
     private void account(Symbol node, @Nullable Object result) {
         // Rough sizes on the heap. A list that is read from a variable exists already.

@@ -5,10 +5,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements a rule's setting {@code forgetAfter}: an entry of the rule's state, such as that for one machine, expires
- * if it gets no kanban for that long. Times are on the caller's clock. The expiry is stored in an entry's value rather
- * than in its wake-up time {@link StateEntry#due}, which an earlier release would misread after a rollback.
+ * if it gets no kanban for that long. Times are on the caller's clock.
  *
- * @param after the duration in milliseconds, or 0 if nothing expires
+ * <p>The expiry is stored in an entry's value, and not in its wake-up time {@link StateEntry#due}. After a rollback, an
+ * earlier release would mistake that wake-up time for one of its own timers.
+ *
+ * @param after how long an entry may be idle, or 0 if nothing expires
  */
 record Expiry(long after) {
 
@@ -21,6 +23,7 @@ record Expiry(long after) {
     private static final String AT = "at";
 
     static Expiry of(RuleSettings settings) {
+        // The fallback 1 tells an absent setting from an explicit 0.
         if (settings.millis(SETTING, 1) == 0) {
             settings.fault("'forgetAfter' must be longer than 0", "as in: 7d", SETTING);
         }
@@ -44,8 +47,8 @@ record Expiry(long after) {
     }
 
     /**
-     * Returns the value to store after the setting may have changed. If the entry had no expiry, the time counts from
-     * now. A shorter setting does not backdate the expiry: an entry that it makes overdue expires now.
+     * Returns the value to store after the setting may have changed. If the entry had no expiry, its idle time counts
+     * from now. If a shorter setting makes the entry overdue, it expires now and not in the past.
      */
     @Nullable
     Object adjusted(Map<String, @Nullable Object> entry, long now) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Expression {
 
-    /** Forbidden functions, with which a dry run would not reproduce the live results. */
+    /** The functions that are forbidden, because a dry run would not reproduce their live results. */
     private static final Set<String> NOT_REPEATABLE = Set.of("random", "shuffle");
 
     private static final Set<String> CONDITIONS = Set.of("when", "until", "where");
@@ -54,8 +54,8 @@ final class Expression {
     }
 
     /**
-     * Returns constructs that are valid but probably unintended. They are only warnings, because a file with them may
-     * already be in use.
+     * Returns the constructs that are valid but probably unintended. They are only warnings, because a services.yml
+     * with them may already be in use.
      */
     List<ExpressionLinter.Mistake> warnings() {
         return ExpressionLinter.lint(text, CONDITIONS.contains(setting));
@@ -96,7 +96,8 @@ final class Expression {
     /**
      * Copies a result to plain JSON values.
      *
-     * @param count the number of values so far, which is limited because a few shared lists can expand to billions
+     * @param count a one-element array that counts the copied values. They are limited, because lists that contain the
+     *     same inner list repeatedly can expand to billions of values
      */
     private @Nullable Object toJson(@Nullable Object value, int[] count) {
         if (++count[0] > Evaluation.MAX_ELEMENTS) {
@@ -127,8 +128,8 @@ final class Expression {
 
     /** Rejects calls of random functions, and of functions that are neither built in nor declared in the expression. */
     private void checkCalls(List<Symbol> nodes) {
-        // Find the names that the expression declares itself. Each call accounts for one variable node, so any further
-        // node with that name is taken as an assignment or a parameter.
+        // Find the names that the expression declares itself. Each call of $f has one variable node for f. Any further
+        // variable node for f is taken as its declaration: an assignment or a parameter.
         Set<String> declared = new HashSet<>();
         List<String> calls =
                 new ArrayList<>(nodes.stream().map(SyntaxTree::calledName).toList());
@@ -145,6 +146,7 @@ final class Expression {
                 throw new InvalidTextException(
                         offset, "calls $" + name + ", but a rule must give the same result each time", "");
             }
+            // A built-in function evaluates to a value on its own, while an unknown name gives null.
             if (!name.isEmpty()
                     && !declared.contains(name)
                     && Jsonata.jsonata("$" + name).evaluate(null) == null) {

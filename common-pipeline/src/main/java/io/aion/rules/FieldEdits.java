@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the settings {@code set} and {@code drop} of {@code compute}. Each copies the kanban's top-level map only
- * once.
+ * Applies the settings {@code set} and {@code drop} of a {@code compute} rule, which add and remove fields. Each
+ * operation copies the kanban's top-level map only once.
  */
 final class FieldEdits {
 

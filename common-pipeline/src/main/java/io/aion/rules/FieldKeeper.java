@@ -28,16 +28,16 @@ import org.jspecify.annotations.Nullable;
 final class FieldKeeper {
 
     private static final String FIELDS = "fields";
-    /** The entry key that maps each field to the sender and machine whose reading last supplied it. */
+    /** The key of a map in the entry, which records for each field the sender and machine that last supplied it. */
     private static final String READ_FROM = "read";
 
     /** The entry key for the time at which a field last changed. */
     private static final String CHANGED = "changed";
 
     /**
-     * Marks the name of a set-aside entry. It holds fields that were removed from {@code keep}, for some days, in case
-     * that change is undone. An ordinary name has three lines: {@code by}, an empty line and the value. This marker
-     * fills the empty line.
+     * Marks the name of a backup entry. A backup holds the fields that were removed from {@code keep}, in case that
+     * change is undone within some days. The name of an active entry has three lines: {@code by}, an empty line and the
+     * value. In the name of its backup, this marker fills the empty line.
      */
     private static final String ASIDE = "\naside\n";
 
@@ -55,6 +55,7 @@ final class FieldKeeper {
         sources = settings.context.sources();
         origins = new OriginWatch(settings);
         expiry = Expiry.of(settings);
+        // Convert each initial value from its type in the settings to the type that a kanban uses.
         settings.object("keep")
                 .forEach((field, value) -> initial.put(
                         field,
@@ -77,7 +78,10 @@ final class FieldKeeper {
         return initial.isEmpty();
     }
 
-    /** Sets aside the fields that the current settings no longer keep, and restores those that they keep again. */
+    /**
+     * Moves the fields that the settings no longer keep to backup entries, and restores the fields that they keep
+     * again.
+     */
     Step start(RuleState state, long now) {
         Map<String, StateEntry> wanted = new HashMap<>();
         state.entries().keySet().stream()
@@ -88,8 +92,8 @@ final class FieldKeeper {
                     Map<String, @Nullable Object> merged = merged(state, name);
                     Object expires = expiry.adjusted(merged, now);
                     Map<String, @Nullable Object> rest = retain(merged, (field, _) -> !initial.containsKey(field));
-                    // Fields that were already set aside keep their deletion time. Unlike the active entry, the
-                    // set-aside entry may also be evicted earlier to make room.
+                    // An unchanged backup keeps its deletion time. Unlike the active entry, a backup is evictable: it
+                    // may be deleted earlier if the state is full.
                     boolean same = Objects.equals(
                             rest.get(FIELDS), state.value(asideName(name)).get(FIELDS));
                     wanted.put(
@@ -142,14 +146,15 @@ final class FieldKeeper {
     }
 
     /**
-     * Returns the entry name of a series. 7 and "7" are the same series, because the sources of a join may use
-     * different types.
+     * Returns the entry name of a series. 7 and "7" are the same series, because different senders may use different
+     * types for the same value.
      */
     private String name(Map<String, Object> group) {
         return series.name(
                 group.get(series.by()) instanceof Object value ? Map.of(series.by(), Metadata.text(value)) : group);
     }
 
+    /** Returns all kept fields: the values stored in the entry, and the initial values of the others. */
     private Map<String, @Nullable Object> fields(Map<String, @Nullable Object> entry) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(initial);
         fields.putAll(Metadata.object(entry.get(FIELDS)));
@@ -164,7 +169,7 @@ final class FieldKeeper {
         return name.startsWith(ASIDE, name.indexOf('\n')) ? name.replaceFirst(ASIDE, "\n\n") : name;
     }
 
-    /** Returns an entry merged with its fields that were set aside. */
+    /** Returns an active entry merged with the fields of its backup. */
     private static Map<String, @Nullable Object> merged(RuleState state, String name) {
         Map<String, @Nullable Object> entry = new HashMap<>(state.value(asideName(name)));
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
@@ -195,6 +200,7 @@ final class FieldKeeper {
     final class Changes {
 
         private final RuleState state;
+        /** The kept fields of each series that the kanban affects, by entry name. */
         private final Map<String, Map<String, @Nullable Object>> byName = new HashMap<>();
         private final Map<String, Map<String, @Nullable Object>> readFrom = new HashMap<>();
 
@@ -204,7 +210,7 @@ final class FieldKeeper {
 
         /**
          * Works like {@link #join}, but also tracks which machine supplies each field. If a full reading of that
-         * machine lacks the field, the field becomes null, so that no stale value remains.
+         * machine lacks the field, the field becomes null, so that no outdated value remains.
          */
         Map<String, @Nullable Object> read(
                 Map<String, Object> group, Map<String, @Nullable Object> metadata, String sender) {
@@ -248,9 +254,9 @@ final class FieldKeeper {
         }
 
         /**
-         * Tells {@link OriginWatch}, which warns if the values of two machines get mixed, about the fields that the
-         * input set or changed. It applies only without {@code by}. A computed reset to the initial value does not
-         * count.
+         * Reports the fields that the input set or changed to the {@link OriginWatch}, which warns if the values of two
+         * machines get mixed. This applies only to a rule without {@code by}. A field that an expression has reset to
+         * its initial value is not reported.
          */
         void recordOrigin(RuleInput input) {
             if (!initial.isEmpty() && byName.get(series.prefix()) instanceof Map<String, @Nullable Object> kept) {
@@ -264,8 +270,8 @@ final class FieldKeeper {
             }
         }
 
-        // Returns the outputs with the entries that changed. An entry whose fields all have their initial values is
-        // removed.
+        // Returns the outputs together with the entries that changed. An entry is removed if all its fields have their
+        // initial values.
         Step step(List<Output> outputs, long time, long now) {
             Map<String, StateEntry> written = new HashMap<>();
             Set<String> removed = new HashSet<>();
@@ -277,6 +283,8 @@ final class FieldKeeper {
                                 Map.of(FIELDS, kept, CHANGED, time),
                                 (field, value) -> !Objects.equals(value, initial.get(field)));
                 Map<String, @Nullable Object> entry = withExpiry(changed, expiry.renewed(now));
+                // Keep the field suppliers only in an entry that has fields. They stay as stored unless a reading
+                // updated them.
                 entry.compute(
                         READ_FROM,
                         (_, _) -> changed.isEmpty()

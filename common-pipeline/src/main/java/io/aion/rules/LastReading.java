@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param heard when the reading arrived on the device's wall clock, in epoch milliseconds
  * @param maxGap the milliseconds without a reading after which the machine counts as silent
  * @param offline the connector's error while the machine is unreachable; otherwise empty
- * @param rows the hash of the machine's rows in the limits file, one per limit. If it changes, the marks are outdated
+ * @param rows the hash of the machine's limits. If the limits file changes it, the marks are outdated
  * @param marks the mark of each limit, such as {@link #CHECKED}
- * @param held the last values of the tags that are needed for limits that depend on other tags
- * @param times when each tag last arrived, if {@link TagMemory} tracks that
+ * @param held the last value of each tag that is used by a limit with a condition or a tag-supplied bound
+ * @param times when each tag last arrived, for senders whose tags arrive separately; see {@link TagMemory}
  */
 public record LastReading(
         String machine,
@@ -123,8 +123,8 @@ public record LastReading(
     }
 
     /**
-     * Returns whether the machine is offline or overdue. A reading far in the future counts too, since the clock may
-     * have been set back.
+     * Returns whether the machine is offline or its next reading is overdue. A reading that seems to lie far in the
+     * future also counts as overdue, since the device's clock may have been set back.
      */
     boolean isSilent(long now) {
         return !offline.isEmpty() || Math.abs(now - heard) > maxGap;

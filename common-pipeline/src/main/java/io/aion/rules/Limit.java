@@ -11,11 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The alarm limit for one tag, a named value of a machine. It comes from a row of an alarm's {@code limits} file.
  *
+ * <p>A value's <em>side</em> is the result of checking it against the limit: {@link #OK}, {@link #LOW}, {@link #HIGH}
+ * or {@link #INVALID}.
+ *
  * @param low the lower bound; infinite if there is none, and NaN if another tag must still supply it. The same applies
  *     to {@code high}
  * @param lowOver the value at which a low alarm clears: the bound plus the hysteresis
- * @param highOver the value at which a high alarm clears
- * @param delay how long the limit must be violated, in milliseconds
+ * @param highOver the value at which a high alarm clears: the bound minus the hysteresis
+ * @param delay how long the limit must be violated before the alarm is raised
  * @param priority empty to use the rule's priority. The same applies to {@code text}
  * @param level distinguishes the alarms of one tag: empty for the first, {@code trip} for the outer bounds (low-low and
  *     high-high), or the {@link #trigger} of a further row
@@ -33,10 +36,6 @@ public record Limit(
         String level,
         LimitTerms terms) {
 
-    /**
-     * A value's <em>side</em> is the result of its check: {@code OK} within the bounds, {@link #LOW} below them,
-     * {@link #HIGH} above them, or {@link #INVALID}.
-     */
     static final String OK = "ok";
 
     static final String LOW = "low";
@@ -79,7 +78,7 @@ public record Limit(
                 LimitTerms.NONE);
     }
 
-    /** Returns the same limit with this level and these terms. */
+    /** Returns a copy with the given level and terms. A bound that another tag supplies becomes NaN. */
     public Limit with(String otherLevel, LimitTerms other) {
         return new Limit(
                 path,
@@ -131,7 +130,7 @@ public record Limit(
                     ? List.of(HIGH)
                     : List.of();
         }
-        // Each flag is true if its bound is absent or can be violated. The result lists the other sides.
+        // A side is fine if it has no fixed bound, or if the most extreme value violates it. Return the other sides.
         boolean lowOk = !Double.isFinite(low) || side(min, OK).equals(LOW);
         boolean highOk = !Double.isFinite(high) || side(max, OK).equals(HIGH);
         return lowOk ? highOk ? List.of() : List.of(HIGH) : highOk ? List.of(LOW) : List.of(LOW, HIGH);
@@ -162,10 +161,11 @@ public record Limit(
     }
 
     /**
-     * Returns whether the limit tests a bit or a fault code. It does if it compares with = or !=, or if its tag is a
-     * bit of a word and its only bound is high = 1 or low = 0.
+     * Returns whether the limit tests a bit or a fault code. It does if it compares with = or !=, or if its tag is one
+     * bit of an integer (a word) and its only bound is high = 1 or low = 0.
      */
     boolean isBitOrCode() {
+        // high - low is infinite unless the limit has both bounds.
         return terms.isDiscrete() || (path.word() != null && Double.isInfinite(high - low) && (high == 1 || low == 0));
     }
 
@@ -219,7 +219,8 @@ public record Limit(
     /**
      * Checks a value against the bounds, and returns its side.
      *
-     * @param raised the side of the raised alarm, to which the hysteresis applies, or {@link #OK}
+     * @param raised the side on which the alarm is currently raised, or {@link #OK}. The hysteresis applies only to
+     *     that side
      */
     String side(@Nullable Object value, String raised) {
         double number = number(value);
@@ -230,8 +231,8 @@ public record Limit(
             // For = and !=, 'high' holds the operand, and a violation counts as HIGH.
             return Double.isFinite(high) && (number == high) == (terms.comparison() == Comparison.EQUAL) ? HIGH : OK;
         }
-        // Alarm lists write High = 1 for a boolean that alarms when true, so its bound is inclusive. If Low = 0 is set
-        // too, the bounds merely state its range.
+        // Alarm lists write High = 1 for a boolean that raises its alarm when true, so a boolean's bound is inclusive.
+        // If a row has both Low = 0 and High = 1, it merely states the boolean's range, and the bounds stay exclusive.
         boolean inclusive = terms.comparison() == Comparison.AT_OR_BEYOND
                 || (value instanceof Boolean on && Double.isInfinite(on ? low : high));
         if (number > (raised.equals(HIGH) ? highOver : high) || (inclusive && number == high)) {
@@ -240,7 +241,9 @@ public record Limit(
         return number < (raised.equals(LOW) ? lowOver : low) || (inclusive && number == low) ? LOW : OK;
     }
 
-    /** Returns the default text of an alarm on this side, without its subject. */
+    /**
+     * Returns the end of an alarm's default text, such as {@code " is above 80"}. The caller puts the tag before it.
+     */
     String describe(@Nullable Object value, String side) {
         if (value == null || side.equals(INVALID) || side.equals(OK)) {
             return value instanceof Unknown(String reason)
@@ -253,6 +256,7 @@ public record Limit(
                 : (side.equals(LOW) ? " is below " : " is above ") + Metadata.text(bound);
     }
 
+    /** Converts a number, or a boolean as 1 or 0. Returns NaN for any other value. */
     static double number(@Nullable Object value) {
         return value instanceof Number given
                 ? given.doubleValue()

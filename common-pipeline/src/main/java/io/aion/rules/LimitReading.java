@@ -35,14 +35,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>WAITING: no reading has included the tag since the limits changed.
  *   <li>MISSING, STALE: the readings lack the tag, or the tag has stopped arriving.
  *   <li>DEPENDENT: another tag, which supplies the condition or a bound, is bad or missing.
- *   <li>CANNOT_RING: the tag is a boolean, and neither false nor true can violate one of the bounds.
+ *   <li>UNREACHABLE: the tag is a boolean, and neither false nor true can violate one of the bounds.
  * </ul>
  */
 final class LimitReading {
 
     /**
-     * The summary alarm for violations that no longer fit into the state. Rejecting the reading instead would keep it
-     * from clearing other alarms.
+     * The limit of the summary alarm, which stands for all violations that no longer fit into the state. The reading is
+     * not rejected in that case, because it may also clear other alarms.
      */
     static final Limit OVERFLOW = Limit.of(
             "(further tags)",
@@ -55,8 +55,8 @@ final class LimitReading {
                     + " alarms; divide its file among several rules");
 
     /**
-     * How often a raised alarm stores the time of its latest value, in ms, so that an older value from another sender
-     * can't clear it.
+     * How often a raised alarm stores the time of its latest value. That time keeps an older value from another sender
+     * from clearing the alarm.
      */
     private static final long TIME_SAVE_MILLIS = 10_000;
 
@@ -70,6 +70,7 @@ final class LimitReading {
     private final RuleState state;
     private final RuleInput input;
     private final Map<String, @Nullable Object> machineInfo;
+    /** The field that identifies the machine, with its value; empty for an unnamed machine. */
     private final Map<String, Object> machine;
     private final long now;
     /** The end of the names of all state entries of this machine. */
@@ -83,6 +84,7 @@ final class LimitReading {
     private final List<String> formerSuffixes;
 
     private int freeEntries;
+    /** The number of violations in this reading that did not fit into the state. */
     private long overflow;
 
     LimitReading(
@@ -111,6 +113,7 @@ final class LimitReading {
      */
     Step step() {
         if (state.value(clock).isEmpty()) {
+            // This is the first reading under the machine's current name.
             formerSuffixes.forEach(this::retire);
         }
         Limits.Rows rows = rule.limits.rowsOf(rule.name(machine));
@@ -127,8 +130,8 @@ final class LimitReading {
         boolean watched = Stream.of("mqtt", "camera", "window").anyMatch(values::containsKey);
         Predicate<String> hasEntry = keysWithEntries(marks.length);
         TagMemory memory = new TagMemory(before, values, faults, input.arrived(), rule.settings.delay);
-        // Many limits may test the bits or codes of one PLC word. If that word is invalid, only the most urgent of them
-        // raises an alarm.
+        // Many limits may test the bits or fault codes of one integer (a PLC word). If that word is invalid, only the
+        // most urgent of these limits raises an alarm. The map's key is the word with its invalid value.
         Map<Map.Entry<TagPath, Object>, Limit> brokenWords = new LinkedHashMap<>();
         for (int i = 0; i < marks.length; i++) {
             Limit row = rows.limits().get(i);
@@ -141,7 +144,7 @@ final class LimitReading {
             }
             boolean stale = memory.recordArrival(row.path(), value != null);
             // The limit's condition or bound may change in a reading that lacks the tag, so use the tag's last value.
-            // latest() is called first, because it also stores a new value.
+            // The memory is called even if the value is present, because the call also stores that value.
             if (depends && memory.latest(row.path()) instanceof Object held && value == null) {
                 value = held;
             }
@@ -155,6 +158,7 @@ final class LimitReading {
             } else if (value != null) {
                 marks[i] = mark(limit, value);
             } else if (full || marks[i] == LastReading.SUPPRESSED || (!partial && marks[i] == LastReading.WAITING)) {
+                // The reading lacks the tag, and the tag is not known to be merely unchanged.
                 marks[i] = stale ? LastReading.STALE : LastReading.MISSING;
             }
             // Even without a value, a running delay may end with this reading.
@@ -197,8 +201,8 @@ final class LimitReading {
     }
 
     /**
-     * Returns a test for whether a limit's key may have a state entry. With few alarms, this is faster than building
-     * the entry name for each row.
+     * Returns a test for whether a limit, given by its key, may have a state entry. With few alarms, this test is
+     * faster than building the entry name for each limit. With more entries than limits, it always passes.
      */
     private Predicate<String> keysWithEntries(int rows) {
         if (state.entries().size() > rows) {
@@ -212,7 +216,7 @@ final class LimitReading {
     }
 
     /**
-     * Returns whether this limit's alarm is free to report a sensor fault. It is not while it is pending, raised or
+     * Returns whether this limit's alarm may report a sensor fault. It may not while the alarm is pending, raised or
      * shelved (suppressed) because of a valid value.
      */
     private boolean canRaiseFault(Limit limit) {
@@ -236,6 +240,7 @@ final class LimitReading {
     /**
      * Updates the alarm of one limit.
      *
+     * @param received the tag's value, or null if this reading has none
      * @param checked whether the tag's last value is still valid, in case this reading omits the tag
      */
     private void evaluate(Limit limit, @Nullable Object received, boolean checked) {
@@ -270,8 +275,8 @@ final class LimitReading {
     }
 
     /**
-     * Returns whether the value affects the tag's alarm. A missing tag is unchanged, but its delay continues. Only a
-     * valid value can clear an alarm.
+     * Returns whether the value affects the tag's alarm, so that its entry must be updated. An omitted tag counts as
+     * unchanged, but its delay continues. Only a valid value can clear an alarm.
      */
     private boolean changes(Map<String, @Nullable Object> entry, Limit limit, @Nullable Object value, String raised) {
         if (AlarmEntry.is(entry, Phase.PENDING)) {
@@ -290,14 +295,15 @@ final class LimitReading {
         if (value == null || raised.equals(Limit.OK)) {
             return value != null && !side.equals(raised);
         }
+        // The alarm is raised. Rewrite its entry to save the time periodically, or to cancel its expiry.
         boolean due =
                 time.time() - TIME_SAVE_MILLIS >= Metadata.getLong(entry, "latest") || entry.containsKey(Expiry.KEY);
         return side.equals(raised) ? due : !side.equals(Limit.INVALID);
     }
 
     /**
-     * Returns whether the alarm was raised by a different row, which may be missing only because the file is invalid or
-     * partly saved.
+     * Returns whether the alarm was raised by a different row than the given limit, and that row may come back. A row
+     * may be missing only because the limits file is invalid or partly saved.
      */
     private boolean mayBeWrongRow(Map<String, @Nullable Object> entry, Limit limit) {
         if (!AlarmEntry.is(entry, Phase.RAISED) || (rule.limits.complete() && !entry.containsKey(Expiry.KEY))) {
@@ -320,7 +326,8 @@ final class LimitReading {
             if (name.endsWith(former) && name.equals(AlarmStep.seriesOf(name))) {
                 if (AlarmEntry.is(entry.value(), Phase.RAISED)) {
                     AlarmEntry alarm = new AlarmEntry(entry.value());
-                    // The alarm's machine may send less often than this one.
+                    // The alarm may belong to another machine that sends less often, so wait for at least the maximum
+                    // gap.
                     alarm.expiry = new Expiry(Math.max(LimitRule.REMOVAL.after(), rule.maxGap(input))).renewed(now);
                     alarm.clearing = null;
                     result.written().put(name, alarm.entry(StateEntry.NEVER));
@@ -332,8 +339,8 @@ final class LimitReading {
     }
 
     /**
-     * Adopts an alarm from a former name if the value confirms it, so that it stays acknowledged or shelved and is not
-     * raised again.
+     * Moves a raised alarm from a former name of the machine to its current name, if the value violates the same side.
+     * The alarm then stays acknowledged or shelved, and is not raised again. Returns whether an alarm was moved.
      */
     private boolean adopt(Limit limit, Object value, String name) {
         for (String former : formerSuffixes) {
@@ -352,8 +359,8 @@ final class LimitReading {
     }
 
     /**
-     * Moves a shelved copy from the machine's former name, for an alarm that was not raised when the name changed.
-     * Returns a state that contains the copy.
+     * Moves a shelf from the machine's former name, for an alarm that was not raised when the name changed. Returns a
+     * temporary state with only that shelf, or the unchanged state if there is no shelf to move.
      */
     private RuleState withFormerShelf(Limit limit, String name) {
         for (String former : formerSuffixes) {

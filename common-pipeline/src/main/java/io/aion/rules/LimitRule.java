@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LimitRule extends AlarmRule {
 
-    /** The prefix of an alarm's entry name. The tag follows on the same line. */
+    /** The prefix of an alarm's entry name. The {@linkplain Limit#key limit's key} follows on the same line. */
     static final String PREFIX = "limit ";
 
     /** The prefix of the entry with the time of a machine's last reading. The sender follows. */
@@ -38,7 +38,7 @@ final class LimitRule extends AlarmRule {
     /** How long an alarm survives the removal of its row, in case the file is only partly saved. */
     static final Expiry REMOVAL = new Expiry(30_000);
 
-    /** The maximum gap between readings in milliseconds, for a sender whose cycle is unknown. */
+    /** The maximum gap between readings for a sender whose sending interval is unknown. */
     private static final long UNKNOWN_GAP = 600_000;
 
     /**
@@ -53,8 +53,8 @@ final class LimitRule extends AlarmRule {
 
     private final boolean hasBy;
     /**
-     * Groups the kanban without a machine name. If {@code by} is set or every row names a machine, it rejects them, and
-     * they move to the dead-letter queue.
+     * The grouping for kanban without a machine name. If {@code by} is set or every row names a machine, this grouping
+     * rejects such kanban, and they move to the dead-letter queue.
      */
     private final Series unnamed;
 
@@ -107,8 +107,8 @@ final class LimitRule extends AlarmRule {
             Limit limit = rows.computeIfAbsent(machine, this::byKey).get(key);
             Object value = alarm.kanban.metadata().get(VALUE);
             if (alarm.phase == Phase.RAISED) {
-                // A raised alarm expires if its row has left the file (gone), or if its machine name is no longer in
-                // use (retired). No row counts as gone while the file has errors (is not complete).
+                // Schedule a raised alarm to expire if its row has left the file, or if its machine name is no longer
+                // in use. Otherwise cancel any expiry. While the file has errors, no row counts as removed.
                 boolean gone =
                         limits.complete() && (limit == null || (alarm.ownRow && !limits.hasOwnRow(machine, key)));
                 boolean retired = alarm.expiry != null && !known.contains(machine);
@@ -134,6 +134,7 @@ final class LimitRule extends AlarmRule {
                 // A pending alarm ends if its row is gone, or if its value no longer violates the same side.
                 removed.add(name);
             } else if (limit != null && value != null) {
+                // The alarm stays pending, with the row's new text, priority and delay.
                 alarm.kanban = alarmKanban(alarm.kanban.metadata(), limit, value, Limit.OK, alarm.sender);
                 alarm.ownRow = limits.hasOwnRow(machine, key);
                 written.put(name, alarm.entry(alarm.adjustWait(limit.delay(), 0, entry.due(), now)));
@@ -173,8 +174,8 @@ final class LimitRule extends AlarmRule {
     }
 
     /**
-     * Handles a timer. An alarm whose row was removed is kept while another row gets no values, because that other row
-     * may be the same one with a misspelt name.
+     * Handles a timer. An alarm whose row was removed is kept as long as another row gets no values. That other row may
+     * be the removed row with a misspelt name.
      */
     @Override
     public Step wake(RuleState state, String name, long now) {
@@ -184,9 +185,9 @@ final class LimitRule extends AlarmRule {
         List<LastReading> readings = lastReadings(state);
         long latest = readings.stream().mapToLong(LastReading::heard).max().orElse(now);
         String machine = name(group(name));
-        // A gap stands for rows that are not being checked. With the cause "invalid" or "impossible", the tag exists,
-        // so it is not misspelt. "unheard" means that a machine has sent no reading, and "missing" that its readings
-        // lack the tag.
+        // Look for a row that gets no values. The causes "invalid" and "impossible" show that the tag exists, so it is
+        // not misspelt. "unheard" means that a machine has sent no reading, and "missing" that its readings lack the
+        // tag.
         boolean keep = Coverage.of(limits, readings, List.of(), _ -> List.of(), latest).blind().stream()
                 .filter(gap -> !List.of("invalid", "impossible").contains(gap.cause()))
                 .anyMatch(gap -> gap.machine().equals(machine)
@@ -206,8 +207,8 @@ final class LimitRule extends AlarmRule {
     }
 
     /**
-     * Returns the name of the clock entry. It includes the source, because two connectors may send different tags of
-     * one machine.
+     * Returns the first line of the clock entry's name. It includes the source, because two connectors may send
+     * different tags of one machine.
      */
     static String clock(RuleInput input) {
         String source = MachineId.source(input.metadata(), input.sender());
@@ -215,16 +216,16 @@ final class LimitRule extends AlarmRule {
     }
 
     /**
-     * Returns the milliseconds without a reading after which a machine counts as silent. The setting {@code silence},
-     * held in {@code settings.delay}, overrides the value derived from the sender's cycle.
+     * Returns the time without a reading after which a machine counts as silent. The setting {@code silence}, held in
+     * {@link AlarmSettings#delay}, overrides the value derived from the sender's sending interval.
      */
     long maxGap(RuleInput input) {
         return settings.delay > 0 ? settings.delay : sources.maxGaps().getOrDefault(input.sender(), UNKNOWN_GAP);
     }
 
     /**
-     * Adds the machine's name to an input. A rule's only machine stays unnamed, unless the limits file or the existing
-     * state names it.
+     * Adds the machine's name to an input. If only one machine feeds the rule, it stays unnamed, unless the limits file
+     * or the existing state names it.
      */
     private RuleInput withMachineName(RuleState state, RuleInput input) {
         if (hasBy || Metadata.has(input.metadata(), Limits.MACHINE)) {
@@ -320,6 +321,10 @@ final class LimitRule extends AlarmRule {
         return Kanban.of(fields);
     }
 
+    /**
+     * Returns whether an entry name has the given prefix and was created with the current {@code by} and {@code time}
+     * settings.
+     */
     private boolean isEntry(String name, String prefix) {
         return name.startsWith(prefix) && name.startsWith(series.prefix(), name.indexOf('\n') + 1);
     }

@@ -24,6 +24,7 @@ public final class Limits {
 
     private final Map<String, Map<String, Limit>> byMachine;
     private final boolean complete;
+    /** The cached limits of each machine, keyed by those of its {@linkplain #namesOf names} that the file uses. */
     private final Map<List<String>, Rows> rowsByNames = new ConcurrentHashMap<>();
 
     /** Creates the limits. The maps must not be modified afterwards. */
@@ -52,7 +53,10 @@ public final class Limits {
         return Objects.hash(byMachine, complete);
     }
 
-    /** Returns the limits in effect for a {@link MachineId}. Its own rows for a tag replace those for all machines. */
+    /**
+     * Returns the limits in effect for a {@link MachineId}, without disabled ones. The machine's own rows for a tag
+     * replace the rows for all machines.
+     */
     public List<Limit> of(String machine) {
         List<Limit> all = new ArrayList<>();
         // Go from the most specific name to the rows for all machines. The first name that has a tag wins.
@@ -68,7 +72,7 @@ public final class Limits {
     }
 
     /**
-     * The limits of one machine with their hash code. They are cached, because computing them costs more than checking
+     * The limits of one machine with their hash code. Both are cached, because computing them costs more than checking
      * a reading.
      */
     record Rows(List<Limit> limits, int hash) {}

@@ -48,6 +48,7 @@ public final class MachineId {
         return device.isEmpty() ? of(metadata, sender) : device;
     }
 
+    /** Returns {@code machine.source}, or else the sender. */
     static String source(Map<String, @Nullable Object> metadata, String sender) {
         return info(metadata).get("source") instanceof String source ? source : sender;
     }
@@ -67,7 +68,7 @@ public final class MachineId {
         return known ? withName(input, ofAny(input.metadata(), input.sender())) : input;
     }
 
-    /** Sets {@code machine.name}, unless that would replace a value. */
+    /** Sets {@code machine.name} to the ID, unless the ID is empty or would replace a value. */
     static RuleInput withName(RuleInput input, String id) {
         boolean free = input.metadata().getOrDefault("machine", Map.of()) instanceof Map
                 && !Metadata.has(input.metadata(), Limits.MACHINE);
@@ -83,6 +84,7 @@ public final class MachineId {
                 : input;
     }
 
+    /** Returns the object {@code machine}, or an empty map. */
     static Map<String, @Nullable Object> info(Map<String, @Nullable Object> metadata) {
         return Metadata.object(metadata.get("machine"));
     }

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Metadata {
 
-    /** The overhead that {@link #size} counts for each entry or element. */
+    /** The overhead that {@link #size} counts for each map entry or list element. */
     private static final int VALUE_SIZE = 16;
 
+    /** Marks a missing field, since null is a valid value. */
     private enum Absent {
         FIELD
     }
@@ -43,7 +44,10 @@ final class Metadata {
                 : value;
     }
 
-    /** Follows a dotted path, or returns {@link Absent#FIELD}. A key that itself contains the dots takes precedence. */
+    /**
+     * Follows a dotted path, or returns {@link Absent#FIELD}. A top-level key that equals the whole path, such as
+     * {@code "a.b"}, takes precedence.
+     */
     private static @Nullable Object walk(Map<String, @Nullable Object> metadata, String path) {
         if (metadata.containsKey(path)) {
             return metadata.get(path);
@@ -66,8 +70,8 @@ final class Metadata {
     }
 
     /**
-     * Returns a copy with the value set at the path. Intermediate objects are created as needed, replacing other
-     * values.
+     * Returns a copy with the value set at the path. Intermediate objects are created as needed, and replace any
+     * non-object value on the path.
      */
     static Map<String, @Nullable Object> with(
             Map<String, @Nullable Object> metadata, String path, @Nullable Object value) {

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 public record OperatorAction(Kind kind, Map<String, Object> by, String since, String user, long millis, String reason) {
 
     /**
-     * How long an alarm may be shelved (suppressed) at most. An alarm that needs longer should be corrected or
-     * forgotten.
+     * The maximum time for which an alarm may be shelved (suppressed). An alarm that needs longer should be corrected
+     * or deleted.
      */
     public static final Duration MAX_SHELVED = Duration.ofDays(30);
 
@@ -87,6 +87,7 @@ public record OperatorAction(Kind kind, Map<String, Object> by, String since, St
                 text(fields, "reason")));
     }
 
+    /** Returns whether this action deletes the state of the given group. */
     boolean forgets(Map<String, ? extends @Nullable Object> group) {
         return kind == Kind.FORGET && matches(by, group);
     }

@@ -43,6 +43,7 @@ public record Origin(String machine, String camera, String topic) {
      */
     static Origin of(Map<String, @Nullable Object> metadata, String source) {
         // An explicit machine name identifies the origin, whichever topic carries the reading.
+        // Otherwise use the topic or, if it is absent, the topic levels that identify the device.
         String topic = MachineId.info(metadata).containsKey("name")
                 ? ""
                 : Metadata.object(metadata.get("mqtt")).get("topic") instanceof String name
@@ -93,8 +94,9 @@ public record Origin(String machine, String camera, String topic) {
         if (!mqtt.containsKey("levels")) {
             return "";
         }
-        // "levels" maps each level's name to its value in no order, so find the positions in the topic. The output of a
-        // window rule has no topic, and then no level counts as the last.
+        // "levels" maps each level's name to its value, in no particular order. Find the position of each value in the
+        // topic; a value that occurs twice takes its last position the second time. The output of a window rule has no
+        // topic, and then no level counts as the last.
         List<String> parts = List.of(Objects.toString(mqtt.get("topic"), "").split("/", -1));
         List<String> names = new ArrayList<>();
         new TreeMap<>(Metadata.object(mqtt.get("levels"))).forEach((level, value) -> {

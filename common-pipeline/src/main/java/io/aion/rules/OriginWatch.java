@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OriginWatch {
 
-    /** How long a single change of origin is reported, in milliseconds. It may just be a renamed machine. */
+    /**
+     * How long the alert lasts after a single change of origin. It expires, because the change may only be a renamed
+     * machine.
+     */
     private static final long REPORT_MILLIS = 600_000;
 
     private final Sources sources;
@@ -61,6 +64,7 @@ final class OriginWatch {
         }
     }
 
+    /** Returns the text of the health alert, or empty if there is none at this time. */
     synchronized Optional<String> report(long now) {
         return now < reportUntil ? Optional.of(report) : Optional.empty();
     }

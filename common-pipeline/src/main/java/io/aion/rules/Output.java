@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Output(Kanban kanban, long time) {
 
+    /** Creates an output that refers to the same files as the given kanban. */
     static Output of(Kanban files, String key, Map<String, @Nullable Object> metadata, long time) {
         return new Output(new Kanban("", "", "", key, 0, true, files.dataPath(), files.fileList(), metadata), time);
     }

@@ -29,7 +29,11 @@ public interface Rule {
         return of(kind, new RuleSettings(settings, context));
     }
 
-    /** Returns warnings about settings that are probably unintended. Throws {@link InvalidSettingsException} if they are invalid. */
+    /**
+     * Returns warnings about settings that are probably unintended.
+     *
+     * @throws InvalidSettingsException if the settings are invalid
+     */
     static List<InvalidSettingsException.Setting> warnings(
             String kind, Map<String, Object> settings, RuleContext context) {
         RuleSettings parsed = new RuleSettings(settings, context);
@@ -66,7 +70,8 @@ public interface Rule {
     }
 
     /**
-     * Returns whether the rule is stateful. A stateless rule's steps have only outputs, and it accepts any empty state.
+     * Returns whether the rule is stateful. The steps of a stateless rule contain only outputs, so the caller may pass
+     * it any empty state.
      */
     default boolean keepsState() {
         return true;
@@ -81,8 +86,9 @@ public interface Rule {
     }
 
     /**
-     * Initializes the state, which is either empty or from a rule of the same kind with possibly different settings.
-     * For a rule that follows the wall clock, call this again whenever that clock has been set back.
+     * Initializes or adapts the state. The state is either empty, or comes from a rule of the same kind whose settings
+     * may have been different. For a rule that follows the wall clock, call this again whenever that clock has been set
+     * back.
      */
     default Step start(RuleState state, long now) {
         return Step.NONE;
@@ -95,7 +101,10 @@ public interface Rule {
      */
     Step receive(RuleState state, RuleInput input, long now);
 
-    /** Handles a state entry whose timer is due. The step must remove the entry or postpone or cancel its timer. */
+    /**
+     * Handles a state entry whose timer is due. The returned step must remove the entry, postpone its timer or cancel
+     * its timer.
+     */
     Step wake(RuleState state, String name, long now);
 
     /** Erases the matching personal data. The step has no outputs, and names only the entries that it changes. */
@@ -130,8 +139,8 @@ public interface Rule {
     }
 
     /**
-     * Returns the connection keys (output names) of a rule type that are routed only if {@code nextService} in
-     * services.yml names them.
+     * Returns the connection keys of a rule type that are routed only if {@code nextService} in services.yml names
+     * them. They never fall back to the entry {@code default}.
      */
     static Set<String> keysOnRequest(String kind) {
         return switch (kind) {

@@ -7,12 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A kanban as the input of a rule. Times are in epoch milliseconds.
  *
- * @param sender the microservice that sent it; empty for an operator or a page
- * @param time the start of its flow
- * @param arrived the device's wall-clock time on arrival or, in a dry run, the send time. It may go backwards, and is
- *     used only to distinguish a clock that was set back from a late kanban
- * @param rerouted whether its route was being changed, so that newer kanban of the same sender may have overtaken it
- * @param budget limits the work that the rules may spend on it
+ * @param sender the microservice that sent the kanban; empty for an operator or a web page
+ * @param time when the kanban's flow started, that is, when the first kanban that led to this one was sent
+ * @param arrived the device's wall-clock time on arrival or, in a dry run, the send time. It may go backwards. Rules
+ *     use it to tell a clock jump from a late kanban, and to detect silent machines
+ * @param rerouted whether the kanban's route was being changed, so that newer kanban of the same sender may have
+ *     overtaken it
+ * @param budget limits the work that the rules may spend on the kanban
  */
 public record RuleInput(Kanban kanban, String sender, long time, long arrived, boolean rerouted, Budget budget) {
 
@@ -31,10 +32,12 @@ public record RuleInput(Kanban kanban, String sender, long time, long arrived, b
         sender = sender.startsWith("(") ? "" : sender;
     }
 
+    /** Returns a copy with another kanban and a new budget. */
     RuleInput with(Kanban other) {
         return new RuleInput(other, sender, time, arrived, rerouted);
     }
 
+    /** Returns a copy with one metadata field set. It shares this input's budget. */
     RuleInput with(String path, String value) {
         Kanban other = kanban.withMetadata(Metadata.with(metadata(), path, value));
         return new RuleInput(other, sender, time, arrived, rerouted, budget);

@@ -10,6 +10,7 @@ public final class RuleRefusalException extends RuntimeException {
     }
 
     RuleRefusalException(String reason, Step stateChange) {
+        // No suppressed exceptions and no stack trace: a rejection is an expected outcome.
         super(reason, null, false, false);
         this.stateChange = stateChange;
     }

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the settings of a rule, such as {@code alarm} or {@code window}, and collects errors (faults) and warnings. An
- * invalid setting is recorded and treated as absent, so that {@link #requireNoFaults} can report all errors together.
- * Missing settings are not reported, because the schema checks those.
+ * Reads the settings of a rule, such as {@code alarm} or {@code window}, and collects errors and warnings. An invalid
+ * setting is recorded and treated as absent, so that {@link #requireNoFaults} can report all errors together. Missing
+ * settings are not reported, because the schema checks those.
  */
 final class RuleSettings {
 
@@ -58,8 +58,8 @@ final class RuleSettings {
     }
 
     /**
-     * Parses the text at a path. Returns empty if it is absent or invalid, recording the parser's {@link InvalidTextException} as an
-     * error.
+     * Parses the text at a path. Returns empty if the text is absent or invalid. If the parser throws an
+     * {@link InvalidTextException}, it is recorded as an error.
      */
     <T> Optional<T> parsed(Function<String, T> parser, String... path) {
         Object value = values;

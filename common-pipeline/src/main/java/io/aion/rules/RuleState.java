@@ -34,12 +34,12 @@ public final class RuleState {
     /** The maximum number of entries, which together take about 10 MB. Each series needs at least one entry. */
     public static final int MAX_ENTRIES = 10_000;
 
-    /** The number of days of uptime for which AION keeps a state that no rule uses. */
+    /** For how many days of uptime AION keeps a state that no rule uses. */
     public static final int KEPT_DAYS = 7;
 
     /**
-     * The maximum total size of all entries. It is needed because an alarm stores a whole kanban for each {@code by}
-     * value.
+     * The maximum total size of all entries. Limiting their number is not enough, because an alarm stores a whole
+     * kanban for each {@code by} value.
      */
     static final long MAX_SIZE = 16L * 1024 * 1024;
 
@@ -99,9 +99,11 @@ public final class RuleState {
     }
 
     /**
-     * Returns the end times of the windows that the rule may still send. Besides the open windows, these include the
-     * current event time of each series, because a new window may end at any time from then on if the user shortens the
-     * windows. That time is rounded down to a second, plus 1 ms to exclude that second itself.
+     * Returns the end times of the windows that the rule may still send.
+     *
+     * <p>Besides the ends of the open windows, the result includes the current event time of each series. If the user
+     * shortens the windows, a new window may end at any time from then on. That event time is rounded down to a whole
+     * second. 1 ms is added, so that a window that ends exactly on that second is excluded.
      */
     public NavigableSet<Long> possibleWindowEnds(long now) {
         NavigableSet<Long> ends = new TreeSet<>(windowEnds());
@@ -119,7 +121,7 @@ public final class RuleState {
         return entries.size() - evictable.size();
     }
 
-    /** Returns whether there is enough room to keep many due windows open while they wait for an upstream rule. */
+    /** Returns whether the state is small enough to keep many due windows open while they wait for an upstream rule. */
     boolean hasSpareRoom() {
         return size < MAX_SIZE / 8;
     }
@@ -137,7 +139,9 @@ public final class RuleState {
     }
 
     /**
-     * Adds the evictions that a step needs to stay within the limits. Throws {@link RuleRefusalException} if they are not enough.
+     * Returns the step with the evictions that it needs to keep the state within its limits.
+     *
+     * @throws RuleRefusalException if evicting entries is not enough
      */
     Step withEvictions(Step step) {
         int count = entries.size();

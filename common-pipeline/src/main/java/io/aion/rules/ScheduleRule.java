@@ -33,14 +33,12 @@ final class ScheduleRule implements Rule {
      */
     private static final long WAIT_BEFORE_QUERY = 5_000;
 
-    /**
-     * The largest setback of the clock after which the last kanban is still remembered, so that it is not sent twice.
-     */
+    /** If the clock is set back by at most this much, the rule remembers its last kanban and does not send it twice. */
     private static final long MAX_REPEATED = Duration.ofDays(1).toMillis();
 
     private final Cron cron;
     private final ZoneId zone;
-    /** The milliseconds between a scheduled time and the sending of its kanban. */
+    /** The time between a scheduled time and the sending of its kanban. */
     private final long wait;
     /** The cron expression and time zone, which are stored in the state to detect a change. */
     private final String signature;
@@ -69,7 +67,8 @@ final class ScheduleRule implements Rule {
         }
         value.putIfAbsent(PREVIOUS, cron.latest(now, zone));
         long previous = Metadata.getLong(value, PREVIOUS);
-        // An unset time comes from a clock that has lost its date, as after a power cut.
+        // If the clock was set back, remember the time of the last kanban, unless that time came from a clock that had
+        // lost its date, as after a power cut.
         if (previous > now && !SourceClock.isUnset(previous)) {
             value.put(BEFORE_JUMP, previous);
         }
@@ -100,7 +99,8 @@ final class ScheduleRule implements Rule {
                 .filter(sent -> sent < time && !SourceClock.isUnset(sent))
                 .max()
                 .orElseGet(() -> cron.latest(time - 1, zone));
-        // A time far in the future came from a wrong clock. Forget it, so that it fires again when it really comes.
+        // If the time before the jump lies far in the future, it came from a wrong clock. Forget it, so that the rule
+        // fires normally when that time really comes.
         if (!SourceClock.isUnset(time) && beforeJump - time > MAX_REPEATED) {
             value.remove(BEFORE_JUMP);
         }

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
 record Series(String by, String time, Optional<ZoneId> zone) {
 
     /**
-     * The earliest numeric time, in 1973. Epoch seconds stay below it until the year 5138, so they are not mistaken for
-     * milliseconds.
+     * The earliest time that is accepted as a number, in 1973. Epoch seconds stay below this number until the year
+     * 5138, so they are rejected and not mistaken for milliseconds.
      */
     private static final long EARLIEST = 100_000_000_000L;
 
-    /** The latest time, the end of the year 9999. Epoch microseconds exceed it. */
+    /** The latest accepted time, the end of the year 9999. Epoch microseconds exceed it, so they are rejected. */
     private static final long LATEST = 253_402_300_799_999L;
 
     /** The format of local times. The year must come first, because 03/02/2026 is ambiguous. */
@@ -100,13 +100,15 @@ record Series(String by, String time, Optional<ZoneId> zone) {
         if (value.startsWith("\"")) {
             return Map.of(by, value.substring(1));
         }
+        // The remaining values are booleans, which start with a letter, and numbers.
         return Map.of(
                 by,
                 Character.isLetter(value.charAt(0)) ? Boolean.valueOf(value) : Decimals.number(new BigDecimal(value)));
     }
 
     /**
-     * Returns the prefix of all entry names, which keeps a rule with different settings from continuing these series.
+     * Returns the prefix of all entry names. It contains both settings, so a rule with different settings starts new
+     * series.
      */
     String prefix() {
         return by + '\n' + time + '\n';

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes a clock jump from a late kanban within one series: the kanban that a rule evaluates together, such as
- * those of one machine. Their times may come from this device, another device, or the machine that writes the
- * {@code time} field. All times are epoch milliseconds.
+ * Distinguishes a clock jump from a late kanban within one series. A series consists of the kanban that a rule
+ * evaluates together, such as those of one machine. Their times may come from this device, another device, or the
+ * machine that writes the {@code time} field. All times are epoch milliseconds.
  *
- * <p>The rule creates one object per kanban from the series' stored state, its entry. After the checks, the rule stores
+ * <p>The rule creates one object per kanban from the series' state entry. After the checks, the rule stores
  * {@link #value()} in that entry for the next kanban.
  */
 final class SourceClock {
@@ -19,12 +19,15 @@ final class SourceClock {
     /** The key of the clock state in the entry. */
     static final String KEY = "clock";
 
-    /** The tolerated reordering in milliseconds, which is normal with several senders. */
+    /** How far kanban may be out of order without counting as late. Some reordering is normal with several senders. */
     static final long MAX_REORDER = 1_000;
 
     /** Times before 2002 come from an unset clock. A clock without a battery starts in 1970, 1980, 2000 or 2001. */
     private static final long MIN_VALID = Instant.parse("2002-01-01T00:00:00Z").toEpochMilli();
-    /** The threshold for a time in the future. A wrong time zone causes an error of at least half an hour. */
+    /**
+     * How far ahead a time must be to count as lying in the future. A wrong time zone causes an error of at least half
+     * an hour.
+     */
     private static final long FAR_AHEAD = Duration.ofMinutes(25).toMillis();
     /** How long late kanban must keep pace with the device's clock to count as live. A backlog would arrive faster. */
     private static final long MIN_PACE_MILLIS = 5_000;
@@ -42,7 +45,9 @@ final class SourceClock {
     }
 
     /**
-     * Returns whether this kanban, unlike the previous one, is far ahead of both the device's clock and its series.
+     * Returns whether the source's clock has just jumped ahead. That is so if this kanban is far ahead of both the
+     * device's clock and its series, and the previous kanban was not. Records in {@link #value()} whether this kanban
+     * is ahead of the device's clock.
      *
      * @param latest the newest time in the series, or {@link Long#MIN_VALUE} if there is none
      */
@@ -55,10 +60,10 @@ final class SourceClock {
     }
 
     /**
-     * Returns whether a kanban that seems late is live, because a clock was set back. If not, its lag is recorded in
-     * {@link #value}.
+     * Returns whether a kanban that seems late is in fact live, because a clock was set back. If not, records the
+     * kanban's lag in {@link #value()}.
      *
-     * @param reached the time to which the series has already advanced
+     * @param reached the event time to which the series has already advanced
      */
     boolean wasSetBack(long eventTime, long reached, RuleInput input) {
         // The series is ahead of the device's clock, and this kanban is closer to it: the earlier times were wrong.

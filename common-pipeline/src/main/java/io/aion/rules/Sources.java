@@ -4,19 +4,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code services.yml} says about where a stateful rule's kanban come from.
+ * Describes where the kanban of a stateful rule come from, according to {@code services.yml}.
  *
  * <p>A source is the microservice at which the kanban originate, typically a connector that reads one or more machines.
  * A sender is a microservice that sends directly to the rule. In {@code plc -> convert -> alarm}, the alarm's source is
- * {@code plc}, and its sender is {@code convert}. A machine's {@code id} starts with the name of its source.
+ * {@code plc}, and its sender is {@code convert}. A machine's ID starts with the name of its source.
  *
  * @param several whether there is more than one source or machine
- * @param groups for each field that an upstream rule keeps or aggregates, that rule's grouping key (its setting
- *     {@code by}), which may be empty
- * @param bySender the source of each sender that has only one
+ * @param groups maps each field that an upstream rule keeps or aggregates to the grouping field of that rule (its
+ *     setting {@code by}), which may be empty
+ * @param bySender the source of each sender that has only one source
  * @param formerNames the previous name of each renamed source
- * @param maxGaps for each sender with a known sending interval, the milliseconds without a kanban after which its
- *     machine counts as silent
+ * @param maxGaps for each sender with a known sending interval, the time without a kanban after which its machine
+ *     counts as silent
  */
 public record Sources(
         boolean several,
@@ -33,7 +33,9 @@ public record Sources(
         return bySender.getOrDefault(sender, sender);
     }
 
-    /** Returns whether this is the rule's only machine or camera, which needs no name. */
+    /**
+     * Returns whether the ID is that of the only machine or camera that feeds the rule. Such a machine needs no name.
+     */
     boolean isOnly(String id) {
         return !several && (bySender.containsValue(id) || formerNames.containsValue(id));
     }

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One named entry of a rule's state, such as that for one {@code by} value.
  *
- * @param value JSON values as in a kanban's metadata; they must not be modified
+ * @param value the entry's content, made of JSON values as in a kanban's metadata; it must not be modified
  * @param due when to wake the rule, on the caller's clock, or {@link #NEVER}
- * @param evictable whether the entry may be evicted to make room, because it has no pending output
+ * @param evictable whether the entry may be evicted when the state is full, because it has no pending output
  */
 public record StateEntry(Map<String, @Nullable Object> value, long due, boolean evictable) {
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class TagMemory {
 
     /**
-     * The last value of each tag used by a limit with a condition or a tag-supplied bound. In place of an invalid
-     * value, a string says why it is invalid.
+     * The last value of each tag that a limit needs between readings. These are the tags of the limits that have a
+     * condition or take a bound from another tag. In place of an invalid value, a string says why it is invalid.
      */
     final Map<String, @Nullable Object> lastValues = new HashMap<>();
 
@@ -48,12 +48,12 @@ final class TagMemory {
         this.faults = faults;
         this.arrived = arrived;
         full = PartialReadings.isFull(values);
-        // Only tags that arrive separately, as over MQTT, can go stale. A machine connector, whose kanban
-        // isReading recognizes, omits a tag because it is unchanged.
+        // Only tags that arrive separately, as over MQTT, can go stale. In a reading from a machine connector, an
+        // omitted tag is merely unchanged.
         this.maxAge = full || MachineId.isReading(values) ? 0 : maxAge;
     }
 
-    /** Notes whether the tag has arrived, and returns whether its last value is too old. */
+    /** Records whether the tag has arrived, and returns whether its last value is stale. */
     boolean recordArrival(TagPath path, boolean present) {
         if (maxAge == 0) {
             return false;
@@ -83,8 +83,8 @@ final class TagMemory {
     }
 
     /**
-     * Returns a row of the limits file with the bounds that apply now. They are infinite while its condition is not
-     * met, and NaN where they are unknown.
+     * Returns a limit with the bounds that apply now. The bounds are infinite while the limit's condition is not met,
+     * and NaN if they are unknown.
      */
     Limit resolve(Limit row) {
         LimitTerms terms = row.terms();

@@ -54,11 +54,13 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
         }
         Object container = word == null ? null : word.valueIn(metadata);
         if (container == null || container instanceof Map || (mayBeIndex && container instanceof List)) {
+            // The name selects no bit, or its word is absent, an object or an indexed list. Read the name as a nested
+            // path.
             return follow(metadata);
         }
         if (container instanceof List<?> list) {
-            // A list holds either words or one boolean for each bit. Testing its first element usually avoids the
-            // search for a boolean.
+            // A list holds either integers (words) or one boolean for each bit. If the first element is a number, skip
+            // the slower search for a boolean.
             boolean words = list.isEmpty() || list.getFirst() instanceof Number;
             int width = !words && (list.contains(true) || list.contains(false)) ? 1 : WORD_BITS;
             return bit / width < list.size() ? bitOf(list.get(bit / width), bit % width, WORD_BITS) : NO_BIT;
@@ -74,14 +76,15 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
     }
 
     /**
-     * Returns a bit as a boolean, or {@link #NO_BIT} if the number is not an exact integer of this width. Passes a
-     * non-number through.
+     * Returns one bit of a number as a boolean, or {@link #NO_BIT} if the number is not an exact integer of this width.
+     * Returns any other value unchanged, and null as {@link Limit#NULL}.
      */
     private static Object bitOf(@Nullable Object container, int bit, int width) {
         if (!(container instanceof Number number)) {
             return Objects.requireNonNullElse(container, Limit.NULL);
         }
         long bits = number.longValue();
+        // A double represents integers exactly only up to 2^53.
         boolean exact = !(number instanceof Double real) || (real == bits && Math.abs(real) <= 0x1p53);
         boolean fits = width == Long.SIZE || Math.abs(bits) >> width == 0;
         return exact && fits && bit < width ? (Object) ((bits >> bit & 1) == 1) : NO_BIT;
@@ -99,7 +102,7 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
         while (end < tag.length() && tag.charAt(end) != '.' && tag.charAt(end) != '[') {
             end++;
         }
-        // Most tags are missing in a partial reading, and following a path is slow.
+        // Check the first segment before following the path, which is slow. In a partial reading, most tags are absent.
         String first = tag.substring(0, end);
         if (!metadata.containsKey(first) && !metadata.containsKey(tag)) {
             return null;

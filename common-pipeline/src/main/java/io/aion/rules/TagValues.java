@@ -70,7 +70,7 @@ public final class TagValues {
                 .toList();
     }
 
-    /** Returns whether there is a value or a null at a path. */
+    /** Returns whether the kanban has a field or a bit at the path, even if its value is null. */
     public static boolean has(Map<String, @Nullable Object> metadata, String path) {
         return Metadata.has(metadata, path) || bit(metadata, path) != null;
     }
@@ -82,7 +82,10 @@ public final class TagValues {
                 : bit(metadata, path) instanceof Boolean set ? set : null;
     }
 
-    /** Returns the word of a tag that names a bit, such as {@code faults} for {@code faults.3}, or else the tag. */
+    /**
+     * Returns the word that contains a bit, such as {@code faults} for {@code faults.3}. Returns any other tag
+     * unchanged.
+     */
     public static String wordOf(String tag) {
         return TagPath.of(tag).word() instanceof TagPath word ? word.tag() : tag;
     }
@@ -92,6 +95,7 @@ public final class TagValues {
      * null for any other path, or if the word is missing.
      */
     private static @Nullable Object bit(Map<String, @Nullable Object> metadata, String path) {
+        // Rule out most paths cheaply before parsing: a bit selector has a separator and ends with a digit.
         if (path.isEmpty()
                 || !Character.isDigit(path.charAt(path.length() - 1))
                 || path.chars().noneMatch(c -> c == ' ' || c == '/' || c == '.')) {

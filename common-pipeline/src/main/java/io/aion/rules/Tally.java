@@ -23,7 +23,7 @@ final class Tally {
      * setting {@code split}, which turns a list back into kanban, has the same limit.
      */
     private static final int MAX_LISTED = 1_000;
-    /** The maximum size of a list, a quarter of a kanban's limit. */
+    /** The maximum size of a list, which is a quarter of the maximum size of a kanban. */
     private static final int MAX_LISTED_SIZE = 256 * 1024;
     /**
      * The maximum number of distinct values ("states", such as running or idle) whose durations the function
@@ -82,8 +82,8 @@ final class Tally {
     }
 
     /**
-     * Adds a counter's gain over the given duration, and subtracts any earlier gain that has proved to be a mistake, as
-     * when an apparent reset was only a bad reading. A mistake larger than this window's increase belongs to an earlier
+     * Adds a counter's gain over the given duration. Also subtracts any earlier gain that has proved wrong, as when an
+     * apparent reset was only a bad reading. If that overcount exceeds this window's increase, it belongs to an earlier
      * window and is ignored.
      */
     void increase(Counter.Change change, long millis) {

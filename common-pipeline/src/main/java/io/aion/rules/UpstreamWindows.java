@@ -1,9 +1,9 @@
 package io.aion.rules;
 
 /**
- * Tells a {@code window} rule, which aggregates kanban over a period, whether the window rules that feed it still owe
- * results. They close the windows of different series, such as different machines, at different moments. The downstream
- * rule must wait for all of them.
+ * Tells a {@code window} rule, which aggregates kanban over a period, whether the window rules that feed it still have
+ * results to send. Those upstream rules close the windows of different series, such as different machines, at different
+ * moments. The downstream rule must wait for all of them.
  */
 @FunctionalInterface
 public interface UpstreamWindows {

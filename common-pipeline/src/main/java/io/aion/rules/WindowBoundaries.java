@@ -39,8 +39,8 @@ sealed interface WindowBoundaries {
     record ByCron(Cron cron, ZoneId zone) implements WindowBoundaries {
         private static final long HOUR = 3_600_000;
         /**
-         * The start of nine sample days in which daylight saving time ends in Europe and North America, giving the
-         * longest windows.
+         * The start of the nine days over which window lengths are sampled. In these days, daylight saving time ends in
+         * Europe and North America, which produces the longest windows.
          */
         private static final long SAMPLE = Instant.parse("2026-10-24T00:00:00Z").toEpochMilli();
 
@@ -56,6 +56,7 @@ sealed interface WindowBoundaries {
 
         @Override
         public LongSummaryStatistics lengths() {
+            // Advance by at least an hour, so that short windows do not cause thousands of samples.
             return LongStream.iterate(
                             SAMPLE, time -> time < SAMPLE + 9 * 24 * HOUR, time -> Math.max(end(time), time + HOUR))
                     .map(time -> end(time) - start(time))

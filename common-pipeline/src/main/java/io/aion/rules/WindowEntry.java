@@ -54,9 +54,9 @@ final class WindowEntry {
     long closedUntil;
     /** The time up to which the held values have been added to the tallies. */
     long heldUntil;
-    /** The event time at which the entry is due. */
+    /** The event time at which the entry's timer is due. */
     long wakeAt;
-    /** How many milliseconds the values of the newest kanban stay valid, or 0 for no limit. */
+    /** How long the values of the newest kanban stay valid, or 0 for no limit. */
     long maxGap;
 
     /** The last value of each counter. */
@@ -209,14 +209,16 @@ final class WindowEntry {
         return holdsValues() || !counters.isEmpty();
     }
 
-    /** Discards the held values and counter values of all fields that do not match. */
+    /** Keeps only the held values and counter values of the fields that match the respective filter. */
     void retainLastValues(Predicate<String> heldFields, Predicate<String> counterFields) {
         held.keySet().removeIf(heldFields.negate());
         List.of(counters, counterNotes, counterTimes)
                 .forEach(map -> map.keySet().removeIf(counterFields.negate()));
     }
 
-    /** Takes over the last values from the same series' entry for a different window length. */
+    /**
+     * Replaces the last values with those of another entry: the entry of the same series for a different window length.
+     */
     void continueFrom(WindowEntry other) {
         retainLastValues(_ -> false, _ -> false);
         held.putAll(other.held);

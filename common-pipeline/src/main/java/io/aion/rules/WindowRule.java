@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Windows are measured in event time, which comes from the kanban. {@link #receive} advances a series to each
  * kanban's time. Between kanban, a timer calls {@link #wake} to advance it. Both emit the windows that have become due.
+ * The parameter {@code now} and a timer's due time are on the caller's clock instead. {@link WindowEntry#wakeAt} is the
+ * same due time in event time.
  *
- * <p>A {@link WindowEntry} holds the event times of a series. {@code latest} is that of its newest kanban, and
- * {@code wakeAt} that of its timer. The windows from {@code closedFrom} to {@code closedUntil} are <em>closed</em>:
- * their results have been sent, so a kanban for them is <em>late</em>. In contrast, {@code now} and {@code due} are on
- * the caller's clock.
+ * <p>The windows from {@link WindowEntry#closedFrom} to {@link WindowEntry#closedUntil} are <em>closed</em>: their
+ * results have been sent, so a kanban for them is <em>late</em>.
  */
 final class WindowRule implements Rule {
 
     /**
-     * The name prefix of a separate series for kanban older than the first window, as when a logger's files arrive
-     * newest first.
+     * The name prefix of a separate series for the kanban that are older than a series' first window. Such kanban occur
+     * when a data logger's files arrive newest first.
      */
     static final String EARLIER = "earlier\n";
 
@@ -111,6 +111,7 @@ final class WindowRule implements Rule {
                 return Map.of();
             }
             windows.erase(erasure);
+            // If nothing was erased, return the stored entry itself, so that it is not rewritten.
             return windows.value().equals(new WindowEntry(entry, settings.wait).value()) ? entry : windows.value();
         });
     }
@@ -131,8 +132,9 @@ final class WindowRule implements Rule {
                     state.update(name, SourceClock.KEY, clock.value()));
         }
         boolean late = time < windows.closedUntil;
-        // An old time has three explanations: the source's clock was set back, the kanban's own timestamp precedes the
-        // first window (see EARLIER), or the kanban is late.
+        // An old time has three possible causes. The source's clock was set back. Or the time comes from the kanban's
+        // own field and precedes the first window, so the kanban goes to a separate, earlier series. Or the kanban is
+        // late.
         if ((late || time + SourceClock.MAX_REORDER < windows.latest)
                 && clock.wasSetBack(time, Math.max(windows.latest, windows.closedUntil), input)) {
             time = afterSetBack(step, time, state.due(name) - now);
@@ -148,8 +150,8 @@ final class WindowRule implements Rule {
         }
         windows.group = new HashMap<>(series.group(input.metadata()));
         Map<String, @Nullable Object> info = MachineId.info(input.metadata());
-        // Add the connector's name to the outputs if nothing else identifies the machine: the series is a unit (one of
-        // a connector's devices), or there is only one unnamed machine.
+        // Add the connector's name to the outputs if nothing else identifies the machine. That is so if the rule groups
+        // by unit (one of a connector's devices), or if its only machine has no name.
         if (info.get("source") instanceof String source
                 && (series.by().equals(MachineId.UNIT)
                         || !(settings.sources.several() || info.containsKey("name") || info.containsKey("unit")))) {
@@ -169,8 +171,8 @@ final class WindowRule implements Rule {
         // Watch for values of different machines being mixed. This applies only without 'by', so the series needs no
         // name.
         settings.origins.record("", settings.aggregated, input);
-        // Held values expire after maxGap (0 for never), but only in real readings, which have machine.time. A test may
-        // send one kanban for a whole hour.
+        // Held values expire after the sender's maximum gap; 0 means never. This applies only to real readings, which
+        // have machine.time, because a test may send one kanban for a whole hour.
         windows.maxGap = info.containsKey("time") ? settings.sources.maxGaps().getOrDefault(input.sender(), 0L) : 0;
         // The kanban may have opened a window that is already over.
         step.advance(windows.latest);
@@ -179,10 +181,11 @@ final class WindowRule implements Rule {
     }
 
     /**
-     * Returns the event time at which to count a kanban after its source's clock was set back. It avoids reopening a
-     * closed window if possible, because a second output for the same span would overwrite the first in a table.
+     * Moves the series back after its source's clock was set back, and returns the event time at which to count the
+     * kanban. It avoids reopening a closed window if possible, because a second output for the same span would
+     * overwrite the first in a database table.
      *
-     * @param dueIn the milliseconds until the timer of the series is due
+     * @param dueIn the time until the timer of the series is due
      */
     private long afterSetBack(WindowStep step, long time, long dueIn) {
         WindowEntry windows = step.windows;

@@ -45,8 +45,8 @@ final class WindowSettings {
     /** Whether windows without any kanban are emitted too. */
     final boolean emitEmpty;
     /**
-     * Whether outputs have {@code window.day} and {@code window.seconds}. Without a time zone, the day would often be
-     * wrong.
+     * Whether outputs have {@code window.day} and {@code window.seconds}. They are omitted for plain fixed-length
+     * windows without a time zone, because the day would often be wrong.
      */
     final boolean dated;
     /** The aggregate functions of each field, such as {@code min} and {@code mean}. */
@@ -101,8 +101,10 @@ final class WindowSettings {
     }
 
     /**
-     * Checks the durations against each other. {@code every} is {@link Long#MAX_VALUE} if it is not set. Cron windows
-     * last at least a minute, so their real lengths are computed only for a long {@code wait}.
+     * Checks the durations against each other. Cron windows last at least a minute, so their real lengths are computed
+     * only if kanban may be more than {@link #MAX_OPEN} minutes late.
+     *
+     * @param every the fixed window length, or {@link Long#MAX_VALUE} if there is none
      */
     private void checkTimes(RuleSettings settings, long every) {
         if (every == 0) {

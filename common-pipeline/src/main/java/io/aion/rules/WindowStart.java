@@ -46,7 +46,7 @@ final class WindowStart {
         return new Step(List.of(), written, Set.of());
     }
 
-    /** Returns whether an entry stays in use. Entries for kanban older than a series' first window always do. */
+    /** Returns whether an entry stays in use. An entry for kanban older than its series' first window always does. */
     private boolean isCurrent(String name) {
         return settings.isCurrent(name) || name.startsWith(WindowRule.EARLIER);
     }
@@ -65,8 +65,8 @@ final class WindowStart {
         WindowStep step = load(name);
         WindowEntry old = step.windows;
         long reached = reached(name, old);
-        // With emitEmpty, windows without kanban are emitted too. The successor must then continue the sequence of
-        // windows, even if there are no values to move.
+        // If the rule also emits empty windows, the successor must continue the sequence of windows, even if there are
+        // no values to move.
         if (old.hasLastValues() || (settings.emitEmpty && !old.open.isEmpty())) {
             old.holdUntil(reached, settings);
             // The first line of a name is the window length, and the rest identifies the series.
@@ -80,7 +80,12 @@ final class WindowStart {
         write(name, step.entry(reached, reachedAt(name)));
     }
 
-    /** Copies the old entry's last values to its successor, unless the successor has newer values. */
+    /**
+     * Copies the old entry's last values to its successor, unless the successor has newer values.
+     *
+     * @param reached the event time that the old entry has reached
+     * @param at when it reached that time, on the same clock as {@code now}
+     */
     private void handOver(WindowEntry old, String successor, long reached, long at) {
         WindowStep step = load(successor);
         WindowEntry next = step.windows;
@@ -91,6 +96,7 @@ final class WindowStart {
         // window. Append windows to the old entry, so that the time in between is counted.
         while (settings.emitEmpty && !old.open.isEmpty() && old.last().end() < next.closedUntil) {
             WindowEntry.Window last = old.last();
+            // The new window starts where the last one ends, and has the same length.
             old.open.put(
                     last.end(), new WindowEntry.Window(last.end(), 2 * last.end() - last.start(), new HashMap<>()));
         }
@@ -115,8 +121,8 @@ final class WindowStart {
     }
 
     /**
-     * Returns the event time that a series has reached. It stops at an overdue timer, since kanban for that window may
-     * still be queued.
+     * Returns the event time that a series has reached. If its timer is overdue, the result is the timer's event time,
+     * since kanban for that window may still be queued.
      */
     private long reached(String name, WindowEntry windows) {
         return windows.open.isEmpty() ? windows.heldUntil : windows.wakeAt - Math.max(0, state.due(name) - now);

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If another window rule feeds this one, a due window waits for that upstream rule's pending results.
  *
- * <p><em>Event time</em> is the time that comes from the kanban, in epoch milliseconds. A window is due {@code
- * settings.wait} after its end, which leaves time for late kanban. An <em>interim result</em> (the setting {@code
- * soFar}) reports a window that is still open. A field's value lasts until the next kanban, and {@link
- * WindowEntry#holdUntil} adds that duration to the open windows.
+ * <em>Event time</em> is the time that comes from the kanban, in epoch milliseconds. A window is due
+ * {@link WindowSettings#wait} after its end, which leaves time for late kanban. An <em>interim result</em> reports a
+ * window that is still open. A field's value lasts until the next kanban, and {@link WindowEntry#holdUntil} adds that
+ * duration to the open windows.
  */
 final class WindowStep {
 
@@ -38,25 +38,28 @@ final class WindowStep {
     private static final int MAX_WAITING = 200;
 
     /**
-     * The lag in milliseconds beyond which an upstream series is ignored. It must have a wrong clock, and would block
-     * all others.
+     * The lag beyond which an upstream series is ignored. Such a series must have a wrong clock, and waiting for it
+     * would block all others.
      */
     private static final long MAX_LAG = 3_600_000;
 
-    /** The interval in milliseconds at which a waiting window checks the upstream rules again. */
+    /** The interval at which a waiting window checks the upstream rules again. */
     private static final long RECHECK_MILLIS = 1_000;
 
     final WindowEntry windows;
     final List<Output> outputs = new ArrayList<>(0);
     private final WindowSettings settings;
     private final boolean emitEmpty;
-    /** The interval of interim results in milliseconds, or 0 for none. */
+    /** The interval of interim results, or 0 for none. */
     private final long soFar;
 
     private final UpstreamWindows upstream;
     private final int maxWaiting;
 
-    /** The time of the next check, while the first window is due but waits for an upstream rule. */
+    /**
+     * The event time of the next check while the first window is due but waits for an upstream rule; otherwise
+     * {@link Long#MIN_VALUE}.
+     */
     private long notBefore = Long.MIN_VALUE;
 
     WindowStep(WindowSettings settings, UpstreamWindows upstream, RuleState state, String name) {
@@ -79,6 +82,7 @@ final class WindowStep {
     /** Emits everything that is due up to the given event time. */
     void advance(long time) {
         if (emitEmpty && !windows.open.isEmpty()) {
+            // Open the empty windows up to this time. If there would be too many, skip to the window that contains it.
             if (hasTooManyEmpty(time - windows.last().end())) {
                 windows.openAt(time, settings.spans);
             }
@@ -91,7 +95,7 @@ final class WindowStep {
             windows.holdUntil(Math.min(time - MAX_SO_FAR * soFar, windows.last().end()), settings);
         }
         while (Math.min(nextClose(), nextSoFar()) <= time) {
-            // Handle the earlier event: the close of the first window, or the interim result at `tick`.
+            // Handle the earlier event: the close of the first window, or the next interim result.
             long tick = nextSoFar();
             if (nextClose() <= tick && awaitsUpstream(windows.first())) {
                 notBefore = time + RECHECK_MILLIS;
@@ -109,14 +113,18 @@ final class WindowStep {
         return notBefore != Long.MIN_VALUE;
     }
 
-    /** Makes the timer check again immediately. Otherwise a steady flow of kanban would postpone it forever. */
+    /**
+     * Makes the timer check the upstream rules again immediately. Otherwise a steady flow of kanban would postpone that
+     * check forever.
+     */
     void recheckNow() {
         notBefore = Long.MIN_VALUE;
     }
 
     /**
-     * Moves the series back to an earlier time, after its source's clock was set back. Later windows are emitted as
-     * they are. The next window stays open, however, unless the time lies in a window that was already emitted.
+     * Moves the series back to an earlier time, after its source's clock was set back. The open windows after that time
+     * are emitted as they are. The window that directly follows the time's own window stays open, unless the time lies
+     * in a window that was already emitted.
      */
     void setBack(long time) {
         boolean sentBefore = time < windows.closedUntil;
@@ -216,8 +224,9 @@ final class WindowStep {
         long length = window.end() - window.start();
         settings.fields.keySet().stream().filter(settings::isCounter).forEach(field -> {
             long measured = window.tally(field).increaseMillis();
-            // After a gap in the readings, the increase covers more than this window, so report its real period. It
-            // can't be divided: it is unknown when the counter rose, and the earlier windows are closed.
+            // After a gap in the readings, the increase covers more than this window. If it exceeds the window by over
+            // 10 %, report its real period. The increase can't be divided among the windows: it is unknown when the
+            // counter rose, and the earlier windows are closed.
             if (measured > length + length / 10) {
                 fields.put(field + ".increaseSeconds", Decimals.seconds(measured));
             }

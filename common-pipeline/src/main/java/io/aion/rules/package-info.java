@@ -1,6 +1,7 @@
 /**
- * The rules {@code compute}, {@code window}, {@code alarm} and {@code schedule} as pure functions. status-kanban runs them live,
- * and aionctl in tests and trials. {@link io.aion.rules.RuleRun} is the simplest way to run one.
+ * The rules {@code compute}, {@code window}, {@code alarm} and {@code schedule} as pure functions. The service
+ * status-kanban runs them live, and aionctl runs them in tests and dry runs. {@link io.aion.rules.RuleRun} is the
+ * simplest way to run a rule.
  */
 @NullMarked
 package io.aion.rules;

@@ -19,7 +19,7 @@ public final class Amounts {
 
     /** Converts a valid {@link #SIZE} to bytes. As in Kubernetes, {@code G} is decimal and {@code Gi} is binary. */
     public static long bytes(String size) {
-        // Kubernetes accepts only 'k' and 'Ki'.
+        // A size may write kilo as 'k' or 'K', but a Kubernetes quantity must use 'k' and 'Ki'.
         return quantity(size.replace('K', 'k').replace("ki", "Ki")).longValue();
     }
 
@@ -34,6 +34,7 @@ public final class Amounts {
                 return new BigDecimal(text.substring(0, text.length() - 1)).scaleByPowerOfTen(3 * (i + 1));
             }
         }
+        // The suffix "m" means thousandths, as in the CPU quantity 500m.
         return text.endsWith("m")
                 ? new BigDecimal(text.substring(0, text.length() - 1)).scaleByPowerOfTen(-3)
                 : new BigDecimal(text);

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Derives from an alarm rule's upstream microservices whether its kanban can arrive out of order. An alarm normally
- * rejects a kanban that is older than the previous one ({@code BY_TIME}). It must not do so if the pipeline itself can
- * reorder kanban ({@code MERGED}), or adds remembered fields to them ({@code JOINED}).
+ * Determines from an alarm rule's upstream microservices whether its kanban can arrive out of order. An alarm normally
+ * rejects a kanban that is older than the previous one ({@code BY_TIME}). It must accept such a kanban if the pipeline
+ * itself can reorder kanban ({@code MERGED}), or if an upstream rule adds remembered fields ({@code JOINED}).
  */
 final class ArrivalOrderAnalysis {
 
@@ -21,6 +21,7 @@ final class ArrivalOrderAnalysis {
         }
         ArrivalOrder order = ArrivalOrder.BY_TIME;
         List<Microservice> upstream = new ArrayList<>(senders(file, rule));
+        // Search upstream breadth-first. The list grows while it is being read.
         for (int i = 0; i < upstream.size(); i++) {
             Microservice service = upstream.get(i);
             // With 'keep', a rule adds fields from earlier kanban, so its last output is always the newest state.
@@ -32,7 +33,7 @@ final class ArrivalOrderAnalysis {
             // further downstream, can overtake them. Kanban from several senders can also overtake each other.
             boolean delays = service.isWindow() || service.has(Trait.RAISES_ALARMS);
             order = delays || senders.size() > 1 ? ArrivalOrder.MERGED : order;
-            // A window emits in time order regardless of its input.
+            // A window emits in time order regardless of its input, so the search ends there.
             if (!service.isWindow()) {
                 senders.stream().filter(sender -> !upstream.contains(sender)).forEach(upstream::add);
             }

@@ -6,15 +6,17 @@ import java.util.List;
  * Another device that runs AION.
  *
  * @param name its name in services.yml
- * @param addr its host name or address; empty if connections can only be opened from that device
+ * @param addr its host name or address; empty if only that device can open the connection
  * @param sshPort its SSH port, 22 by default
  * @param username its SSH user
  * @param password the SSH password, which is never shown
  * @param aionHome its AION home, {@code /var/lib/aion} by default
  * @param aionPort the port on which it accepts kanban, 11012 by default
  * @param maxRate the maximum bytes per second sent to it, or 0 for no limit
- * @param allow the local microservices that it may send to, in addition to those from {@code aionctl device allow}
- * @param publicKey the key by which it is trusted without joining, or empty
+ * @param allow the local microservices that it may send to, in addition to those permitted with {@code aionctl device
+ *     allow}
+ * @param publicKey its public key, which makes this device trust it without the usual joining procedure; empty if not
+ *     set
  */
 public record Device(
         String name,

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The {@code services.yml} that a master, the device that manages others, generates for one device from its
- * multi-device file.
+ * The {@code services.yml} of one device, which is called that device's part. The master, the device that manages the
+ * others, generates each part from its own file for all devices.
  *
  * @param text the generated file; empty if there are errors
  * @param file the parsed file; empty if there are errors
- * @param errors the errors, with their lines in the complete file
+ * @param errors the errors, whose line numbers refer to the master's file
  */
 public record DevicePart(String text, ServicesFile file, List<Fault> errors) {
 
@@ -20,6 +20,7 @@ public record DevicePart(String text, ServicesFile file, List<Fault> errors) {
         errors = List.copyOf(errors);
     }
 
+    /** Returns the comment lines that start a generated file and name its master. */
     public static String header(String master) {
         return HEADER + master + "\n# Change services.yml there. The master replaces what is changed here.\n";
     }

@@ -4,8 +4,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Expands {@code $(NAME)} in commands and values. It follows the rules of Kubernetes, which did this for aion-core: an
- * unknown name is left unchanged, and {@code $$} is a literal dollar sign.
+ * Expands {@code $(NAME)} in commands and values. AION's predecessor, aion-core, left this to Kubernetes, so the rules
+ * of Kubernetes apply: an unknown name is left unchanged, and {@code $$} is a literal dollar sign.
  */
 public final class Expansion {
 

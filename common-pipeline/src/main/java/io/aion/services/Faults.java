@@ -7,7 +7,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects faults. It keeps up to {@value #MAX} errors and, separately, as many warnings. */
+/**
+ * Collects the faults (errors and warnings) of a file. It keeps up to {@value #MAX} errors and, separately, as many
+ * warnings.
+ */
 public final class Faults {
 
     static final int MAX = 500;
@@ -33,7 +36,10 @@ public final class Faults {
         this.accepted = accepted;
     }
 
-    /** Adds an error that earlier versions only warned about. For a file that they accepted, it stays a warning. */
+    /**
+     * Adds an error for a new file, but only a warning for a file that AION has accepted before. Use this for a problem
+     * that earlier releases only warned about.
+     */
     public void errorIfNew(FilePosition at, String message, String hint) {
         if (accepted) {
             warning(at, message, hint);

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  *
  * @param name its name
  * @param command the command; empty for the default of its image or folder
- * @param fromFolder whether, on Kubernetes, the command runs from {@code AION_SERVICES_DIR} in the image of the
- *     ready-mades
+ * @param fromFolder whether, on Kubernetes, it has no image of its own. Its command then runs from
+ *     {@code AION_SERVICES_DIR}, in the image of the ready-mades
  * @param startup whether it starts with AION
  * @param always whether it is kept running
  * @param scale the number of instances, each with its own queue
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
  * @param supplementalGroups additional group IDs of its pod
  * @param order the ordering guarantee for its outputs
  * @param fast whether its queues deliver a kanban before it is on disk; implied by {@code inMemory}
- * @param inMemory whether its kanban do not have to be written to disk at all
+ * @param inMemory whether its queues keep kanban only in memory
  * @param cycle the period within which it must send or handle each kanban, if any
  * @param traced whether its output to named queues is routed through AION and logged
  * @param renamedFrom its previous name, or empty
@@ -112,7 +112,10 @@ public record Microservice(
         return has(Trait.RULE);
     }
 
-    /** Returns whether it is a built-in connector for several machines, whose readings may share a message. */
+    /**
+     * Returns whether it may send several readings in one RabbitMQ message. Only a built-in connector that reads
+     * several machines does, and only with normal ordering and without a cycle.
+     */
     public boolean sendsBatches() {
         return readyMadeProgram().isPresent()
                 && has(Trait.REACHES_MACHINE)
@@ -121,7 +124,10 @@ public record Microservice(
                 && !(setting("machines") + setting("units")).isEmpty();
     }
 
-    /** Returns whether its queue may hold batches of readings. Users' programs and machines get only single kanban. */
+    /**
+     * Returns whether it accepts batches of readings. Rules and built-in connectors do, except for machine connectors.
+     * Users' own programs get only single kanban.
+     */
     public boolean takesBatches() {
         return isRule() || (readyMadeProgram().isPresent() && !has(Trait.REACHES_MACHINE));
     }
@@ -233,9 +239,11 @@ public record Microservice(
 
     /** The ordering guarantee for kanban when a queue is full. */
     public enum Order {
-        /** Sends as fast as confirms allow, and counts any reordering. */
+        /**
+         * Sends without waiting for each confirmation from RabbitMQ. A full queue may reorder kanban, which is counted.
+         */
         NORMAL,
-        /** Keeps only one kanban in flight. */
+        /** Allows only one unconfirmed kanban at a time, so that even a full queue keeps the order. */
         STRICT
     }
 }

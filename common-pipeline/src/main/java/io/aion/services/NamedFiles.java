@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files and folders beside {@code services.yml} that a microservice reads. Paths are relative to {@value #VARIABLE}. */
+/**
+ * Finds the files and folders beside {@code services.yml} that a microservice reads. Paths are relative to
+ * {@value #VARIABLE}.
+ */
 public final class NamedFiles {
 
     /** The variable with the folder of {@code services.yml}. */
@@ -26,6 +29,7 @@ public final class NamedFiles {
             "inspect", List.of("pictures", "model", "mask"),
             "alarm", List.of("limits"));
 
+    /** Matches the paths that AION itself uses in that folder. */
     private static final Pattern RESERVED = Pattern.compile("(services\\.yml|project\\.yml|revisions)(/.*)?");
 
     private NamedFiles() {}
@@ -50,8 +54,8 @@ public final class NamedFiles {
 
     /**
      * Returns the paths that a ready-made (a built-in connector or rule) reads. Databases are excluded, because they
-     * hold a device's own data. So are the files that the {@code folder} connector watches, unless its pattern names a
-     * single file.
+     * hold a device's own data. The files that the {@code folder} connector watches are excluded too, unless its
+     * pattern names a single file.
      */
     public static List<String> ofSettings(Microservice service) {
         return service.readyMade().stream()
@@ -61,7 +65,10 @@ public final class NamedFiles {
                 .toList();
     }
 
-    /** Returns whether the microservice's pod needs the folder mounted. Other pods have their files in their image. */
+    /**
+     * Returns whether the microservice's pod needs the folder of {@code services.yml} mounted. Other pods have their
+     * files in their image.
+     */
     public static boolean neededInPod(Microservice service) {
         return service.fromFolder()
                 || service.refersTo(VARIABLE)

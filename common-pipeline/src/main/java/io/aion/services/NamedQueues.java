@@ -30,6 +30,7 @@ public record NamedQueues(
     /** Names the queue on which a data platform microservice receives the replies to its requests. */
     private static final String REPLIES = "RMQ_SESSION_CONTROL_QUEUE";
 
+    /** Matches the variables that name the output queues of aion-core's SAP and data platform microservices. */
     private static final String RMQ_TO = "RMQ_QUEUE_TO(_.*)?|NESTJS_DATA_CONNECTION_REQUEST_CONTROL_MANAGER_CONSUME";
 
     public NamedQueues {
@@ -77,8 +78,9 @@ public record NamedQueues(
     }
 
     /**
-     * Builds a URL from the {@code RMQ_*} variables, without escaping them, as their microservices do. It omits the
-     * port, because AION identifies a RabbitMQ by its host.
+     * Builds a URL from the {@code RMQ_*} variables. The values are not escaped, because the microservices that use
+     * these variables do not escape them either. The URL omits the port, because AION identifies a RabbitMQ server by
+     * its host.
      */
     private static String urlOfParts(Map<String, String> env) {
         return "amqp://" + env.getOrDefault("RMQ_USER", "") + ":" + env.getOrDefault("RMQ_PASS", "") + "@"

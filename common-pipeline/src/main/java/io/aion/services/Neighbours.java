@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Names the environment variables with which a microservice finds the host of another one on its device, whether they
- * run as local processes or on Kubernetes.
+ * Names the environment variables through which a microservice finds the host of another microservice on the same
+ * device. They work both for local processes and on Kubernetes.
  */
 public final class Neighbours {
 
@@ -19,8 +19,8 @@ public final class Neighbours {
     }
 
     /**
-     * Returns the microservices whose variables the given one uses. It gets only those, so adding a microservice
-     * restarts no others.
+     * Returns the microservices whose host variables the given service refers to. A service gets only those variables,
+     * so adding a microservice does not change the environment of the others and restart them.
      */
     public static List<Microservice> referencedBy(ServicesFile file, Microservice service) {
         return service.texts().noneMatch(text -> text.contains(PREFIX))

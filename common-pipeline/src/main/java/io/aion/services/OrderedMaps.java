@@ -4,7 +4,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Creates immutable maps that keep their insertion order, so that things are shown and started in file order. */
+/**
+ * Creates immutable maps that keep their insertion order, so that the entries of services.yml are shown and started in
+ * file order.
+ */
 public final class OrderedMaps {
 
     private OrderedMaps() {}

@@ -66,8 +66,8 @@ public record OriginMixing(ServicesFile file) {
                     .mapToLong(OriginMixing::devices)
                     .reduce(0, rule.isWindow() ? Long::sum : Math::max);
             boolean countMachines = rule.isWindow() || shareTags(sources);
-            // Count the machines that list the field, or else all origins that might send it. An alarm separates
-            // machines by itself.
+            // Mixing needs more than one origin. Count the machines that list the field or, if none does, all origins
+            // that might send it. An alarm is exempt, because it separates machines by itself.
             if (!alarm
                     && (machinesWithField > 0 ? machinesWithField : deviceCount + (countMachines ? machines.size() : 0))
                             > 1) {
@@ -95,6 +95,7 @@ public record OriginMixing(ServicesFile file) {
                 .isPresent();
     }
 
+    /** Returns the top-level fields that an expression reads, or an empty list if it is empty or invalid. */
     static List<String> fieldsOf(String expression) {
         try {
             return expression.isEmpty()
@@ -126,8 +127,8 @@ public record OriginMixing(ServicesFile file) {
     }
 
     /**
-     * Returns the tags of each machine that a connector polls. A map is empty if the tags are listed in a separate
-     * file, and so are unknown here. A file of machines counts as two machines, meaning "several".
+     * Returns one map of tags for each machine that a connector polls. A map is empty if the tags are listed in a
+     * separate file, and so are unknown here. A file of machines counts as two machines, meaning "several".
      */
     private static Stream<Map<?, ?>> tagsByMachine(Microservice reader) {
         Map<String, Object> settings = SourceGraph.settings(reader);
@@ -152,7 +153,10 @@ public record OriginMixing(ServicesFile file) {
         return many ? 2 : isKind(source, "camera") ? source.scale() : isKind(source, "mqtt") ? 1 : 0;
     }
 
-    /** Returns whether the source's topics differ in a level that could name either a device or a tag. */
+    /**
+     * Returns whether the source's topics differ in a level that could name either a device or a tag. That is so for a
+     * wildcard, for two topics with the same last level, and for a last level whose name suggests neither.
+     */
     private static boolean hasUnclearTopics(Microservice source) {
         Set<String> endings = new HashSet<>();
         return topics(source).stream().anyMatch(levels -> {

@@ -8,9 +8,9 @@ import java.util.Optional;
  * Declares the personal data of a microservice.
  *
  * @param keep the retention period; if empty, the data stays until an operator erases it
- * @param folders the folders relative to an instance's folder, without leading or trailing slashes; an empty string
- *     means all
- * @param metadata the dotted paths of the fields that identify a person, as in {@code GET /api/kanban}
+ * @param folders the folders with personal data, relative to an instance's folder and without leading or trailing
+ *     slashes; an empty string means all files
+ * @param metadata the dotted paths of the fields that identify a person, in the notation of {@code GET /api/kanban}
  */
 public record PersonalData(Optional<Duration> keep, List<String> folders, List<String> metadata) {
 

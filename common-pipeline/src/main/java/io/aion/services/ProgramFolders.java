@@ -25,14 +25,15 @@ import java.util.stream.Stream;
 public final class ProgramFolders {
 
     /**
-     * The name for all files uploaded by {@code aionctl apply}. Their version is recorded under it, so that a rollback
-     * can restore them.
+     * The name that stands for all files uploaded by {@code aionctl apply}. The version of those files is recorded
+     * under this name, so that a rollback can restore them.
      */
     public static final String UPLOADED = "file .";
 
     private static final String COPY = "file ";
     private static final String BESIDE_FILE = "./";
 
+    /** Matches a reference to {@code AION_SERVICES_DIR}. Its group is the path that follows. */
     private static final Pattern REFERENCE = Pattern.compile("\\$\\(AION_SERVICES_DIR\\)/+([^\\s:;,'\"$]+)");
 
     /**

@@ -9,15 +9,15 @@ import java.util.stream.Collectors;
 
 /**
  * Reads and writes the comment lines at the end of a {@code services.yml} that pin the version of each
- * {@linkplain ProgramFolders folder} for the workers. Being part of the text, they change atomically with it and are
- * stored with each revision.
+ * {@linkplain ProgramFolders folder} for the workers. Because the pins are part of the file, they change atomically
+ * with it and are stored with each revision.
  */
 public final class ProgramPins {
 
     /** The pin of a folder that is not delivered, even if the master has it. */
     public static final String NONE = "none";
 
-    /** The format of a version ID, which is the SHA-256 of its manifest. */
+    /** The format of a version ID, which is the SHA-256 of the folder's manifest. */
     public static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
 
     private static final String HEADER =
@@ -64,6 +64,7 @@ public final class ProgramPins {
         return plain.stripTrailing().equals(second.stripTrailing());
     }
 
+    /** Formats the pins as comment lines below a header, or returns an empty string if there are none. */
     public static String lines(Map<String, String> pins) {
         return pins.isEmpty()
                 ? ""

@@ -35,6 +35,7 @@ public record ReadyMade(String name, Map<String, Object> settings) {
      */
     public boolean has(Trait trait) {
         boolean declared = ReadyMadeCatalog.has(name, trait);
+        // If the schema lists settings under "sourceWith", the ready-made is a source only with one of them.
         return declared
                         && trait == Trait.SOURCE
                         && ReadyMadeCatalog.schema(name).get("sourceWith") instanceof List<?> keys

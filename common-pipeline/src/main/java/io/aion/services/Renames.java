@@ -6,9 +6,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Tracks the former names of microservices across successive versions of services.yml. {@code renamedFrom} alone is not
- * enough: it covers only one rename, and after renaming a to b, the older file of a rollback does not say that b
- * becomes a again.
+ * Tracks the former names of microservices across successive versions of services.yml. The key {@code renamedFrom}
+ * alone is not enough, for two reasons. It covers only one rename. And if a was renamed to b, a rollback restores the
+ * older file, which does not say that b becomes a again.
  *
  * @param latest the latest name for each former name, most recent rename first
  */
@@ -33,8 +33,8 @@ public record Renames(Map<String, String> latest) {
     }
 
     /**
-     * Points {@code from} to the new name. If the service that had that name has left the file, all its other names
-     * follow.
+     * Records that {@code from} is now called {@code to}. If the latest name of {@code from} is no longer in the file,
+     * all former names that led to it are redirected too. An empty {@code from} is ignored.
      */
     private static void rename(SequencedMap<String, String> names, String from, String to, Set<String> present) {
         String last = names.getOrDefault(from, from);

@@ -28,8 +28,8 @@ public final class Secrets {
     private static final Pattern URL_USER = Pattern.compile("://\\S*@");
 
     /**
-     * Matches secret query parameters. It avoids backtracking in the name, because output may be 64 KB of JSON without
-     * a space.
+     * Matches secret query parameters. It avoids backtracking in the parameter's name, because the text may be 64 KB of
+     * JSON without a space.
      */
     private static final Pattern PARAMETER =
             Pattern.compile("(?i)([?&;](?=[^?=&;\\s\"']*(?:password|secret|token|key))[^?=&;\\s\"']*+=)[^&;\\s]+");
@@ -48,6 +48,7 @@ public final class Secrets {
     /** Returns whether a key's name marks its value as a secret. */
     public static boolean isSecret(String key) {
         String upper = key.toUpperCase(Locale.ROOT);
+        // The string tests before each pattern only save time.
         return WORDS.stream().anyMatch(upper::contains)
                 || (upper.contains("KEY") && KEY.matcher(upper).find())
                 || ((upper.endsWith("PASS") || upper.endsWith("PWD"))
@@ -86,6 +87,7 @@ public final class Secrets {
         boolean hide = false;
         for (String argument : arguments) {
             int equals = argument.indexOf('=');
+            // Mask the whole value after a secret option, or the value in secret=value, or else any embedded secret.
             shown.add(
                     hide
                             ? HIDDEN

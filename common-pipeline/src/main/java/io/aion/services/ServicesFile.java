@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
  * @param devices the other devices by name, in file order
  * @param microservices the microservices by name, in file order
  * @param pages the user's web pages by name, in file order
- * @param aionArchives the master's folder with the AION release for its workers; empty if they keep their installed one
+ * @param aionArchives the master's folder with the AION release for its workers; empty if the workers keep their
+ *     installed release
  * @param trouble the recipients of health alerts
  * @param programs in a worker's part, the version ID of each folder from the master ({@link ProgramPins}); otherwise
  *     empty
@@ -94,7 +95,8 @@ public record ServicesFile(
     }
 
     /**
-     * Returns a copy that continues the previous file's renames, so that returning to a former name counts as a rename.
+     * Returns a copy that continues the renames of the previous file, so that returning to a former name counts as a
+     * rename.
      */
     public ServicesFile following(ServicesFile before) {
         return new ServicesFile(

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * One widget of a dashboard, as listed under a page's {@code show} in {@code services.yml}. An entry also grants the
+ * One widget of a dashboard, as listed under a page's {@code show} in {@code services.yml}. Each widget also grants the
  * page access to exactly the data and microservices that it names.
  */
 public sealed interface ShowItem {
 
     /**
-     * A {@code value} or {@code curve}, which shows the latest value of a field.
+     * A {@code value} or {@code curve} widget, which shows the latest value of a field.
      *
-     * @param curve whether AION also keeps its history
+     * @param curve whether AION also keeps the field's history and draws it as a chart
      * @param limit a limit that is drawn as a line but raises no alarm
      * @param decimals the number of decimal places
      */
@@ -57,7 +57,7 @@ public sealed interface ShowItem {
      * Shows the first image among the files of a microservice's latest kanban.
      *
      * @param caption the fields of that kanban to show with it
-     * @param button a button that also sends the kanban whose image was shown
+     * @param button an optional button. Besides its own fields, it sends the kanban whose image was shown
      */
     record Picture(String service, String label, List<String> caption, Optional<Button> button) implements ShowItem {
         public Picture {
@@ -77,12 +77,12 @@ public sealed interface ShowItem {
     }
 
     /**
-     * A {@code tiles} or {@code rows} entry, which repeats its entries for each distinct value of a field, such as each
-     * machine name. Other classes call such a value a <em>thing</em>.
+     * A {@code tiles} or {@code rows} widget, which repeats its inner widgets for each distinct value of a field, such
+     * as each machine name. Other classes call such a value a <em>thing</em>.
      *
      * @param kind {@code tiles} or {@code rows}
-     * @param by the grouping field in the kanban of every microservice that the entries name
-     * @param show the entries, which can't include another {@link Repeat}
+     * @param by the grouping field. It must occur in the kanban of every microservice that the inner widgets name
+     * @param show the inner widgets, which can't include another {@link Repeat}
      */
     record Repeat(String kind, String by, String label, List<ShowItem> show) implements ShowItem {
         /** The maximum total number of curves, because each uses memory and writes to disk. */
@@ -93,7 +93,7 @@ public sealed interface ShowItem {
         }
     }
 
-    /** Returns the entries of one type, excluding those inside a {@link Repeat}. */
+    /** Returns the widgets of one type, excluding those inside a {@link Repeat}. */
     static <T extends ShowItem> List<T> ofType(Class<T> kind, List<ShowItem> show) {
         return show.stream().filter(kind::isInstance).map(kind::cast).toList();
     }

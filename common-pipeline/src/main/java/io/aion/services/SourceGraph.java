@@ -29,12 +29,15 @@ import java.util.stream.Stream;
  */
 public record SourceGraph(ServicesFile file) {
 
-    /** The allowance in milliseconds for a connector to restart or to wait for another slow unit. */
+    /**
+     * Extra time before a machine counts as silent. It allows a connector to restart, or to wait for another, slow
+     * unit.
+     */
     private static final long GRACE_MILLIS = 15_000;
 
     /**
-     * Returns the machines that are expected to reach an alarm, because nothing upstream filters them. The list is
-     * empty if the alarm has only one origin, or groups by another field than the machine's name.
+     * Returns the machines whose readings are expected to reach an alarm, because nothing upstream filters them. The
+     * list is empty if the alarm has only one origin, or groups by a field other than the machine's name.
      *
      * @param listed returns the names in a connector's {@code machines} file
      */
@@ -67,8 +70,8 @@ public record SourceGraph(ServicesFile file) {
     }
 
     /**
-     * Returns whether this microservice feeds an alarm with {@code limits} or {@code for}. A deadband must not hide
-     * changes from such an alarm.
+     * Returns whether this microservice feeds an alarm that has the setting {@code limits} or {@code for}, directly or
+     * through rules. Such an alarm needs even the small changes that a connector's deadband would omit.
      */
     public boolean feedsAlarm(Microservice service) {
         return file.microservices().values().stream()
@@ -77,8 +80,8 @@ public record SourceGraph(ServicesFile file) {
     }
 
     /**
-     * Returns whether a sink receives similar readings from several machines without it or an upstream rule recording
-     * their origin.
+     * Returns whether a sink can't tell which machine a reading came from. That is so if several machines send it the
+     * same tags, and no setting of the sink or of an upstream rule records the machine.
      */
     public boolean losesMachine(Microservice sink) {
         List<Microservice> path = upstream(sink, _ -> true);
@@ -96,8 +99,8 @@ public record SourceGraph(ServicesFile file) {
     }
 
     /**
-     * Describes the sources upstream of a rule that keeps values or raises alarms. Any other rule gets
-     * {@link Sources#NONE}.
+     * Describes the sources upstream of a rule that keeps values or raises alarms. Returns {@link Sources#NONE} for any
+     * other rule.
      */
     Sources sourcesOf(Microservice rule) {
         boolean holdsValues = rule.isWindow() || has(rule, "keep");
@@ -118,8 +121,8 @@ public record SourceGraph(ServicesFile file) {
             path.add(sender);
             long[] intervals =
                     path.stream().mapToLong(SourceGraph::maxInterval).sorted().toArray();
-            // An unknown interval (-1) sorts first. If all are known, a machine counts as silent after missing the
-            // longest one twice.
+            // An unknown interval (-1) sorts first. If all intervals are known, a machine counts as silent after twice
+            // the longest interval plus the grace time.
             if ((limits || holdsValues) && intervals[0] >= 0 && roots.stream().noneMatch(Microservice::isRule)) {
                 gaps.put(sender.name(), 2 * intervals[intervals.length - 1] + GRACE_MILLIS);
             }
@@ -131,7 +134,10 @@ public record SourceGraph(ServicesFile file) {
         return new Sources(hasManyOrigins(rule), groups(rule), bySender, formerNames, gaps);
     }
 
-    /** Returns whether more than one source, machine or camera feeds the service. A list of machines counts as two. */
+    /**
+     * Returns whether more than one source, machine or camera feeds the service. A connector with a list of machines
+     * counts as two, meaning "several".
+     */
     private boolean hasManyOrigins(Microservice service) {
         return origins(service).stream()
                         .mapToInt(node -> readsMany(node) ? 2 : OriginMixing.isKind(node, "camera") ? node.scale() : 1)
@@ -189,8 +195,8 @@ public record SourceGraph(ServicesFile file) {
     }
 
     /**
-     * Returns the direct and indirect senders, nearest first. The search stops at sources, and at senders that fail the
-     * test.
+     * Returns the direct and indirect senders, nearest first. The search does not continue past a source, or past a
+     * sender that fails the test. Both are still included.
      */
     List<Microservice> upstream(Microservice service, Predicate<Microservice> through) {
         List<Microservice> found = new ArrayList<>(ArrivalOrderAnalysis.senders(file, service));
@@ -205,8 +211,8 @@ public record SourceGraph(ServicesFile file) {
     }
 
     /**
-     * Returns the maximum milliseconds between a service's kanban for one machine, 0 if it forwards each input, or -1
-     * if unknown.
+     * Returns the maximum time between two kanban of a service for one machine. Returns 0 if the service forwards each
+     * input, and -1 if the interval is unknown.
      */
     private static long maxInterval(Microservice service) {
         Map<String, Object> settings = settings(service);

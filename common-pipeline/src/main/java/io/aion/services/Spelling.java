@@ -9,7 +9,10 @@ public final class Spelling {
 
     private Spelling() {}
 
-    /** Returns the most similar word, if at most one letter, or a third of the letters, differs. */
+    /**
+     * Returns the most similar word, or empty if none is close. A word is close if it differs in at most a third of its
+     * letters, or in one letter if it is short.
+     */
     public static Optional<String> nearest(String text, Collection<String> words) {
         return words.stream()
                 .filter(word -> isNear(text, word, Math.max(1, Math.min(text.length(), word.length()) / 3)))
@@ -21,7 +24,10 @@ public final class Spelling {
         return nearest(text, words).map(word -> "did you mean " + word + "?").orElse(fallback);
     }
 
-    /** Returns whether the text is almost certainly a typo for the word. Longer words may have up to two edits. */
+    /**
+     * Returns whether the text is almost certainly a typo for the word. It allows two edits from six letters on, one
+     * edit from three letters on, and none in shorter words.
+     */
     public static boolean isTypoOf(String text, String word) {
         int length = Math.min(text.length(), word.length());
         return isNear(text, word, length >= 6 ? 2 : length >= 3 ? 1 : 0);
@@ -55,6 +61,7 @@ public final class Spelling {
      * transpositions.
      */
     static int distance(String a, String b) {
+        // Only three rows of the distance matrix are needed at a time. Their arrays are reused in rotation.
         int[] beforeLast = new int[b.length() + 1];
         int[] last = new int[b.length() + 1];
         int[] row = new int[b.length() + 1];

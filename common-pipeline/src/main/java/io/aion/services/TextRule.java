@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param maxLength the maximum length in characters
  * @param what a description that completes "is not ..."
  * @param example a valid example, or empty
- * @param explain returns a more specific reason for a mismatch, or an empty string
+ * @param explain returns a more specific reason why a text does not match, or an empty string if it knows none
  */
 public record TextRule(Pattern pattern, int maxLength, String what, String example, Function<String, String> explain) {
 

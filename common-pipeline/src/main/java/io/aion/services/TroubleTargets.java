@@ -3,8 +3,9 @@ package io.aion.services;
 /**
  * The recipients of AION's health alerts, from the key {@code trouble}.
  *
- * @param to the microservice that receives a kanban for each alert, or empty
- * @param heartbeat the URL to call while the device is healthy, which may contain {@code ${secret:name}}, or empty
+ * @param to the microservice that receives a kanban for each alert; empty for none
+ * @param heartbeat the URL that AION calls regularly while the device is healthy; empty for none. It may contain
+ *     {@code ${secret:name}}
  */
 public record TroubleTargets(String to, String heartbeat) {
 

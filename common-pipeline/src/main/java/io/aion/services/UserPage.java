@@ -7,14 +7,15 @@ import java.util.stream.Stream;
  * A user's web page, defined by an entry of {@code pages}.
  *
  * @param name its name
- * @param folder its folder in {@code AION_SERVICES_DIR}; empty for a screen, which AION renders from {@code show}
+ * @param folder its folder in {@code AION_SERVICES_DIR}; empty for a screen, a dashboard that AION generates from
+ *     {@code show}
  * @param port the port on which it is served
  * @param listen the address on which it is served
  * @param nodePort its Kubernetes node port, or 0 for none
  * @param certificate the name of the secret with its key and certificates; empty for plain HTTP
  * @param access who may use it
  * @param sends the microservices that it may send kanban to
- * @param follows the microservices whose finished kanban it may read
+ * @param follows the microservices whose output kanban it may read
  * @param reads the static kanban topics that it may read
  * @param writes the static kanban topics that it may read and write
  * @param maxRate the maximum sends and writes per second, across all its browsers
@@ -73,7 +74,7 @@ public record UserPage(
                 .toList();
     }
 
-    /** Returns the microservices that the page may send to, through {@code sends} or a control. */
+    /** Returns the microservices that the page may send to, through {@code sends} or a widget such as a button. */
     public List<String> receivers() {
         return Stream.concat(sends.stream(), show.stream().flatMap(UserPage::receivers))
                 .distinct()
@@ -92,7 +93,8 @@ public record UserPage(
     }
 
     /**
-     * Returns whether the page may read a topic of static kanban, which are stored values rather than queued messages.
+     * Returns whether the page may read a topic of static kanban. A static kanban is a stored value, like a retained
+     * message in MQTT.
      */
     public boolean mayRead(String topic) {
         return reads.contains(topic) || writes.contains(topic);
@@ -104,7 +106,7 @@ public record UserPage(
         OPEN,
         /** Every user who has signed in. */
         VIEWER,
-        /** Users with the role screen, and operators. */
+        /** Users with the role "screen", and operators. */
         SCREEN,
         /** Operators who have signed in. */
         OPERATOR

@@ -4,7 +4,7 @@ import io.aion.services.Microservice.VolumeMount;
 import java.util.List;
 
 /**
- * Parses and formats volumes in aion-core's notation, which starts with the mount path:
+ * Parses and formats volumes in the notation of aion-core, AION's predecessor. The notation starts with the mount path:
  * {@code container:host[:propagation]}.
  */
 public final class Volumes {
@@ -13,7 +13,7 @@ public final class Volumes {
 
     private Volumes() {}
 
-    /** Reads a text that {@code TextRules.VOLUME} accepts. */
+    /** Parses a text that {@code TextRules.VOLUME} accepts. */
     public static VolumeMount parse(String text) {
         String[] parts = text.split(":", -1);
         return new VolumeMount(parts[0], parts[1], parts.length > 2 ? parts[2] : "");
@@ -44,6 +44,7 @@ public final class Volumes {
             String near = Spelling.nearest(parts[2], PROPAGATIONS)
                     .map(n -> "; did you mean " + n + "?")
                     .orElse("");
+            // "ro" and "rw" are Docker's access modes, which users may expect here.
             String docker = parts[2].matches("r[ow]") ? "; AION does not have this mode of Docker" : near;
             return "has the propagation '" + parts[2] + "', which is not one of " + String.join(", ", PROPAGATIONS)
                     + docker;

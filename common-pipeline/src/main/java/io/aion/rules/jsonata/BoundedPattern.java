@@ -19,6 +19,7 @@ final class BoundedPattern extends JFunction {
     private final Pattern pattern;
 
     BoundedPattern(Pattern pattern) {
+        // "<x:o>" is the function's signature in JSONata's notation: it takes any value and returns an object.
         super(
                 (_, arguments) -> arguments.getFirst() instanceof String text ? next(matcher(pattern, text)) : null,
                 "<x:o>");
@@ -53,7 +54,8 @@ final class BoundedPattern extends JFunction {
     }
 
     /**
-     * Returns the next match in JSONata's matcher format, whose {@code next} function continues the search, or null.
+     * Returns the next match in JSONata's matcher format, or null if there is none. The result's function {@code next}
+     * continues the search.
      */
     private static @Nullable Map<String, Object> next(Matcher matcher) {
         if (!matcher.find()) {

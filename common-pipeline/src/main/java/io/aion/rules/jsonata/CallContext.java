@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state shared by the functions of one evaluation. It is a scoped value, because the library calls them as static
- * methods.
+ * The state shared by the JSONata functions of one evaluation. It is passed as a scoped value, because the library
+ * calls those functions as static methods.
  */
 public final class CallContext {
 
@@ -33,6 +33,7 @@ public final class CallContext {
 
     /** Runs the evaluation on this thread. */
     public @Nullable Object run(Supplier<@Nullable Object> evaluation) {
+        // The Optional carries a null result through the call.
         return ScopedValue.where(CURRENT, this)
                 .call(() -> Optional.ofNullable(evaluation.get()))
                 .orElse(null);

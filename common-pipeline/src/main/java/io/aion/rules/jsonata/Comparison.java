@@ -54,12 +54,13 @@ record Comparison(String sign, Symbol leftNode, Symbol rightNode, boolean option
             throw new UncomputableException(
                     name(left == null) + " has no value to compare; ask with $exists(...), or give it one with ??");
         }
+        // As in JSONata, an ordering is undefined, and any other comparison is false.
         return sign.startsWith("<") || sign.startsWith(">") ? null : Boolean.FALSE;
     }
 
     /**
-     * Returns whether the value equals any of the others. Throws if none of them has the value's type, not counting
-     * blank values.
+     * Returns whether the value equals any of the candidates. Throws if no candidate has the value's type. Blank values
+     * are exempt from that type check.
      */
     private boolean isAmong(Object value, List<?> others) {
         List<?> typed = others.stream().filter(other -> !isBlank(other)).toList();

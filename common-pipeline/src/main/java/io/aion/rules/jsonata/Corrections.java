@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * package's versions, comparisons with the strict {@link Comparison}, and regular expressions with
  * {@link BoundedPattern}.
  *
- * <p>JSONata hides a comparison with an undefined operand, so an alarm could silently never be raised. The strict
- * version throws instead, except in <em>optional</em> nodes, where the expression expects that a field may be missing.
+ * <p>JSONata reports no error for a comparison with an undefined operand, so an alarm could silently never be raised.
+ * The strict version throws instead, except in <em>optional</em> nodes, where the expression expects that a field may
+ * be missing.
  */
 public final class Corrections {
 
@@ -65,6 +66,7 @@ public final class Corrections {
             if (!Collections.disjoint(positions(node, "condition"), positions(node, "then"))) {
                 optional.addAll(SyntaxTree.subtree(SyntaxTree.children(node, "condition", "then")));
             }
+            // From a wildcard on, the steps of a path need not match every element.
             SyntaxTree.children(node, "steps").stream()
                     .dropWhile(step -> !Set.of("wildcard", "descendant").contains(SyntaxTree.type(step)))
                     .forEach(step -> optional.addAll(SyntaxTree.subtree(step)));
@@ -89,6 +91,7 @@ public final class Corrections {
             // The library has no hook for operators, so the node becomes the call of a literal function.
             List<Symbol> sides = SyntaxTree.children(node, "lhs", "rhs");
             Comparison comparison = new Comparison(SyntaxTree.value(node), sides.getFirst(), sides.getLast(), optional);
+            // Any literal node will do, because its value is replaced with the function.
             Symbol literal = new Parser().parse("true");
             SyntaxTree.write(
                     literal,

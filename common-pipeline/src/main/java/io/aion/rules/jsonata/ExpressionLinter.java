@@ -23,7 +23,7 @@ public final class ExpressionLinter {
     private static final Pattern LOOKS_LIKE_SYNTAX = Pattern.compile("[\\p{Zs}＜＞＝≤≥≦≧≠“”‘’]");
 
     /**
-     * One finding.
+     * A construct that is probably unintended.
      *
      * @param offset the character position, from 0
      * @param message the text to follow the setting's name, such as "compares the result of a comparison"
@@ -31,7 +31,10 @@ public final class ExpressionLinter {
     public record Mistake(int offset, String message, String hint) {}
 
     private final String text;
-    /** The defined variables without their dollar sign, starting with {@code $}, {@code $$} and {@code $sender}. */
+    /**
+     * The names of the defined variables, without their leading dollar sign. {@code $}, {@code $$} and {@code $sender}
+     * are predefined.
+     */
     private final Set<String> bound = new HashSet<>(Set.of("", "$", "sender"));
 
     private final Set<Mistake> found = new LinkedHashSet<>();
@@ -105,7 +108,7 @@ public final class ExpressionLinter {
             add(node, "calls the field " + field + " like a function", "a function begins with $; " + BACKTICKS);
         }
         List<Symbol> arguments = SyntaxTree.children(node, "arguments");
-        // The argument count at which the last argument is a time zone.
+        // The number of arguments with which the call ends in a time zone, or -1 for a function that takes none.
         int withZone = Map.of("now", 2, "fromMillis", 3).getOrDefault(SyntaxTree.calledName(node), -1);
         if (arguments.size() == withZone && isText(arguments.getLast())) {
             try {
@@ -119,6 +122,7 @@ public final class ExpressionLinter {
     private void checkOperands(Symbol node, String op, List<Symbol> sides) {
         boolean hasText = sides.stream().anyMatch(ExpressionLinter::isText);
         boolean compares = Comparison.OPERATORS.contains(op);
+        // A string literal is suspicious beside any operator except '&', unless it is compared with a non-literal.
         if (hasText && (op.equals("and") || op.equals("or"))) {
             add(node, "has only a text on one side of '" + op + "'", "as in: state in ['jam', 'fault']; " + BACKTICKS);
         } else if (hasText && (compares ? sides.stream().allMatch(ExpressionLinter::isLiteral) : !op.equals("&"))) {

@@ -28,7 +28,9 @@ public final class ListFunctions {
 
     private ListFunctions() {}
 
-    /** Implements {@code $sort}. The function returns whether its first argument belongs after its second. */
+    /**
+     * Implements {@code $sort}. The optional comparator returns whether its first argument belongs after its second.
+     */
     public static @Nullable List<Object> sort(@Nullable List<Object> list, @Nullable Object function) throws Throwable {
         return list == null ? null : mergeSort(list, function);
     }
@@ -49,6 +51,7 @@ public final class ListFunctions {
         return comparable(value, new int[1]);
     }
 
+    /** Normalizes a value, and counts the nested values in the one-element array {@code count}. */
     private static Object comparable(@Nullable Object value, int[] count) {
         if (++count[0] > MAX_COMPARED) {
             throw new UncomputableException("more than " + MAX_COMPARED + " values are compared at once");

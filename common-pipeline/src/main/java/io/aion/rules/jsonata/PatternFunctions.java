@@ -20,8 +20,8 @@ public final class PatternFunctions {
     private static final Pattern REFERENCE = Pattern.compile("\\$(\\$|0|[1-9][0-9]?)");
 
     /**
-     * This limit and {@link #MAX_LENGTH} apply while a result is being built. The evaluator checks only finished
-     * results.
+     * The maximum number of matches. Like {@link #MAX_LENGTH}, it is checked while a result is being built, because the
+     * evaluator's own limits apply only to finished results.
      */
     private static final int MAX_MATCHES = 250_000;
 
@@ -72,6 +72,7 @@ public final class PatternFunctions {
         for (MatchResult match : matches(text, pattern, limit)) {
             result.append(text, end, match.start());
             if (replacement instanceof String template) {
+                // A literal pattern has no groups, so its replacement is literal too.
                 result.append(
                         pattern instanceof String
                                 ? template

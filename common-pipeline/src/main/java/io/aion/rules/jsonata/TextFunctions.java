@@ -33,7 +33,9 @@ public final class TextFunctions {
 
     private TextFunctions() {}
 
-    /** Implements {@code $string}, which uses an exponent only from 1e21. */
+    /**
+     * Implements {@code $string}. As in the reference implementation, a large number gets an exponent only from 1e21.
+     */
     public static @Nullable String string(@Nullable Object value, @Nullable Boolean pretty) {
         String text = Functions.string(value, pretty);
         return value instanceof Double number && text.contains("e+") && Math.abs(number) < 1e21
@@ -41,7 +43,7 @@ public final class TextFunctions {
                 : text;
     }
 
-    /** Implements {@code $number}. The library would accept 72F as 72 and NaN as undefined. */
+    /** Implements {@code $number}. The library's version would read "72F" as 72, and "NaN" as undefined. */
     public static @Nullable Number number(@Nullable Object value) {
         if (value instanceof String text && !NUMBER.matcher(text.trim()).matches()) {
             if (text.length() > 2
@@ -66,6 +68,7 @@ public final class TextFunctions {
                     "$formatNumber does not take this picture; it takes such as 0.0, #,##0.00 and 0.00e0");
         }
         BigDecimal exact = new BigDecimal(value.toString());
+        // A second picture, if present, applies to negative numbers.
         return pictures.length == 2 && exact.signum() < 0
                 ? Functions.formatNumber(exact.abs(), pictures[1], options)
                 : Functions.formatNumber(exact, pictures[0], options);
@@ -104,6 +107,7 @@ public final class TextFunctions {
     public static @Nullable String decodeUrl(@Nullable String url) {
         return url == null
                 ? null
+                // Escape the percent sign of each encoded separator, so that decoding restores the encoded form.
                 : decodeUrlComponent(ESCAPED_SEPARATOR.matcher(url).replaceAll("%25$1"));
     }
 
@@ -125,6 +129,7 @@ public final class TextFunctions {
                 .map(symbol -> standard.getOrDefault(symbol, symbol))
                 .collect(Collectors.joining())
                 .replaceAll("[1-9]", "0");
+        // Without an exponent, optional digits (#) are checked like mandatory ones (0).
         String digits = form.contains("e0") ? form : form.replace('#', '0');
         return digits.contains("0") && PLAIN_PICTURE.matcher(digits).matches();
     }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class TimeFunctions {
 
     /**
-     * Matches the markers for a week's year (X), its month (x) and its number in the month (w), or an escaped bracket.
+     * Matches an escaped bracket, or a picture's marker for the year of a week (X), the month of a week (x) or the week
+     * of the month (w).
      */
     private static final Pattern WEEK_MARKER = Pattern.compile("\\[\\[|\\[\\s*([Xxw])([^]]*)]");
 
@@ -85,6 +86,7 @@ public final class TimeFunctions {
             throw new UncomputableException(
                     "$toMillis needs a picture for a text of digits, such as '[Y0001][M01][D01]'");
         }
+        // Without a picture, the text is in ISO 8601. If it has no offset, parse it as UTC and then reinterpret it.
         try {
             return CallContext.current().zone.equals(ZoneOffset.UTC)
                             || WITH_OFFSET.matcher(text).find()
@@ -104,6 +106,7 @@ public final class TimeFunctions {
     static ZoneId zone(String name) {
         try {
             if (name.matches("[-+]?[0-9]{1,4}")) {
+                // The number has the form HHMM, such as 530 for +05:30.
                 int offset = Integer.parseInt(name);
                 return ZoneOffset.ofHoursMinutes(offset / 100, offset % 100);
             }
@@ -127,6 +130,7 @@ public final class TimeFunctions {
                             case "X" -> part(thursday, "Y" + marker.group(2));
                             case "x" -> part(thursday, "M" + marker.group(2));
                             default ->
+                                // "w": format the week's number in the month as if it were a day of the month.
                                 part(
                                         thursday.withDayOfMonth(Math.ceilDiv(thursday.getDayOfMonth(), 7)),
                                         "D" + marker.group(2));
@@ -154,8 +158,8 @@ public final class TimeFunctions {
     }
 
     /**
-     * Parses a time with a fraction. The library reads .5 as 5 ms, so the fraction is matched as literal text and added
-     * afterwards.
+     * Parses a time that may have a fraction of a second. The library would read .5 as 5 ms. Therefore the fraction's
+     * digits replace its marker in the picture, as literal text, and the milliseconds are added afterwards.
      */
     private static @Nullable Long parse(String text, String picture) throws ParseException {
         Matcher marker = FRACTION_MARKER.matcher(picture);
