@@ -1,7 +1,7 @@
 package io.aion.services.change;
 
 /**
- * One difference between two files, with secrets already masked.
+ * One difference between two versions of {@code services.yml}, with secrets already masked.
  *
  * @param kind the kind of change
  * @param subject what changed: {@code file}, {@code device}, {@code microservice}, {@code page} or {@code edge}

@@ -34,6 +34,7 @@ public final class Changes {
         Changes changes = new Changes();
         changes.diffValues("file", "", fileValues(before), fileValues(after));
         changes.diffNamed("device", before.devices(), after.devices(), ServiceFacts::of);
+        // Carry the old file's renames over to the new file, so that a return to a former name counts as a rename.
         changes.diffServices(before.microservices(), after.following(before));
         changes.diffPrograms(before, after);
         changes.diffNamed("page", before.pages(), after.pages(), ServiceFacts::of);
@@ -69,7 +70,7 @@ public final class Changes {
 
     private void diffServices(Map<String, Microservice> before, ServicesFile next) {
         Map<String, Microservice> after = next.microservices();
-        // The former name of each renamed microservice.
+        // Maps the new name of each renamed microservice to its former name.
         Map<String, String> renamed = new LinkedHashMap<>();
         next.renamed().forEach((from, service) -> {
             if (before.containsKey(from) && !before.containsKey(service.name())) {
@@ -84,6 +85,7 @@ public final class Changes {
                 }
                 return;
             }
+            // The same microservice in the old file, where it may have had another name.
             Microservice earlier = before.get(renamed.getOrDefault(name, name));
             if (earlier == null) {
                 changes.add(new Change(Kind.ADDED, "microservice", name, "", "", ""));
@@ -97,7 +99,7 @@ public final class Changes {
         });
     }
 
-    /** Reports changes in the pinned versions of each microservice's program folders. */
+    /** Reports each program folder of a microservice that the new file pins to another version. */
     private void diffPrograms(ServicesFile before, ServicesFile after) {
         after.microservices().forEach((name, service) -> {
             Map<String, Value> old = before.microservice(name)
@@ -126,6 +128,7 @@ public final class Changes {
         });
     }
 
+    /** Returns the edges of a microservice, each under an ID made of its connection key and its target. */
     private static Map<String, Edge> edgesOf(@Nullable Microservice service) {
         Map<String, Edge> edges = new LinkedHashMap<>();
         if (service != null) {
@@ -158,6 +161,7 @@ public final class Changes {
         });
     }
 
+    /** Visits each key of either map. The value from a map that lacks the key is null. */
     private static <V> void forEachKey(Map<String, V> before, Map<String, V> after, Pair<V> pair) {
         Set<String> keys = new LinkedHashSet<>(before.keySet());
         keys.addAll(after.keySet());

@@ -49,7 +49,7 @@ public final class MicroserviceAppender {
      *
      * @param content a valid file
      * @param name the name of the new microservice
-     * @param entry its lines, starting with its unindented key
+     * @param entry the microservice's YAML lines, starting with its unindented name
      * @return the new content, or empty if appending does not work: {@code microservices} is not the last key or not in
      *     block style, or anything else in the file would change
      */
@@ -81,7 +81,9 @@ public final class MicroserviceAppender {
                         after.get().programs()));
     }
 
-    /** Returns the indentation of microservice names, or empty if nothing can be appended to them. */
+    /**
+     * Returns the indentation for the new microservice's name, or empty if the file's layout does not allow appending.
+     */
     private static Optional<Integer> indent(byte[] content) {
         Optional<Node> root = YamlReader.read(content).map(YamlDocument::root);
         if (root.isEmpty() || !(root.get() instanceof MappingNode file) || file.getFlowStyle() == FlowStyle.FLOW) {

@@ -26,19 +26,20 @@ import java.util.stream.Collectors;
  * <p>AION therefore holds back the new kanban of {@code a}, waits until {@code b} has finished its backlog, and only
  * then applies the change. Names refer to the old file.
  *
- * @param sources the origins of those flows, whose new kanban AION holds back
- * @param between the microservices that must finish their backlog
- * @param senders the microservices whose kanban take a different path afterwards. The change waits while a queue after
- *     them is full: they resend a rejected kanban, and the other receivers recognize that duplicate only on the same
- *     path
- * @param bypassed the microservices whose backlog would take too long to drain, so the sources are not held for them
+ * @param sources the microservices at which the affected flows start ({@code a}). AION holds back their new kanban
+ * @param between the microservices that must finish their backlog ({@code b})
+ * @param senders the microservices whose kanban take a different path afterwards. The change waits while one of their
+ *     receivers has a full queue. Such a sender resends the rejected kanban to all its receivers, and these recognize
+ *     the duplicate only if it arrives on the same path
+ * @param bypassed the microservices whose backlog would take too long to drain, each with the reason. AION does not
+ *     hold back the sources for these microservices
  */
 public record MovedEdges(Set<String> sources, Set<String> between, Set<String> senders, Map<String, Backlog> bypassed) {
 
     /** Why a microservice will not finish its kanban soon. */
     public enum Backlog {
         /**
-         * The microservice is stuck or reports an outage. The file takes effect, and the backlog moves to the
+         * The microservice is stuck or reports an outage. The new file takes effect, and the backlog moves to the
          * dead-letter queue.
          */
         STALLED,
@@ -50,7 +51,7 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
     }
 
     /**
-     * Returns the moved edges, or empty if there are none. Even without any, the change may have to wait: see
+     * Returns the moved edges, or empty if there are none. A change without moved edges may still have to wait: see
      * {@link #ofInsertions}.
      */
     public static Optional<MovedEdges> of(ServicesFile before, ServicesFile after) {
@@ -77,15 +78,15 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
         for (String target : kept) {
             Set<String> oldFrom = old.nearest(target, kept);
             Set<String> newFrom = next.nearest(target, kept);
-            // An edge has moved if a sender that the target loses and one that it gains are fed by the same
+            // An edge has moved if the target loses one sender and gains another, and both have a common upstream
             // microservice.
             Set<String> common = old.upstream(minus(oldFrom, newFrom), isSource);
             common.retainAll(old.upstream(minus(newFrom, oldFrom), isSource));
             if (common.isEmpty()) {
                 continue;
             }
-            // The affected paths start at the sources, or at a blocked microservice that feeds both the old and the new
-            // path. That microservice's whole backlog can take the new path, so it is enough to hold back its outputs.
+            // An affected path normally starts at a source. It can also start at a blocked microservice that feeds both
+            // the old and the new path: all of its backlog can take the new path, so AION only holds back its outputs.
             Predicate<String> isPathStart =
                     isSource.or(isBlocked.and(common::contains).and(kept::contains));
             Set<String> paths = old.upstream(minus(oldFrom, newFrom), isPathStart);
@@ -103,8 +104,8 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
         if (bypassed.containsValue(Backlog.SPILLED)) {
             return Optional.of(new MovedEdges(Set.of(), Set.of(), senders, bypassed));
         }
-        // Hold nothing back if a source sends in memory or is removed. The held kanban of a removed source would have
-        // no route.
+        // Hold nothing back if a source is removed, because its held kanban would have no route. The same applies if a
+        // source sends in memory.
         if (!kept.containsAll(sources) || sources.stream().anyMatch(name -> sendsInMemory(before, name))) {
             sources.clear();
         }
@@ -115,7 +116,8 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
 
     /**
      * Detects a microservice that is inserted into an edge or removed from it, as when {@code a → c} becomes {@code a →
-     * b → c}. Such a change holds no kanban back, and waits only while a queue is full.
+     * b → c}. Such a change holds no kanban back, and waits only while a receiver of the affected senders has a full
+     * queue.
      */
     public static Optional<MovedEdges> ofInsertions(ServicesFile before, ServicesFile after) {
         Senders old = Senders.of(before, name -> name);
@@ -123,6 +125,7 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
         Set<String> kept = old.commonTargets(next);
         Set<String> senders = new TreeSet<>();
         for (String target : kept) {
+            // The microservices that reach the target through both a removed and an added edge.
             Set<String> both = old.upstream(minus(old.direct(target), next.direct(target)), kept::contains);
             both.retainAll(next.upstream(minus(next.direct(target), old.direct(target)), kept::contains));
             senders.addAll(both);
@@ -132,12 +135,12 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
                 : Optional.of(new MovedEdges(Set.of(), Set.of(), senders, Map.of()));
     }
 
-    /** Returns whether the file waits for a spill to end. Meanwhile, all kanban use the old routes. */
+    /** Returns whether the new file waits until a spill is drained. Meanwhile, all kanban use the old routes. */
     public boolean awaitsSpill() {
         return bypassed.containsValue(Backlog.SPILLED);
     }
 
-    /** Returns the warning that {@code diff} and {@code apply} show. */
+    /** Returns the warning that {@code aionctl diff} and {@code aionctl apply} show. The warning points to line 1. */
     public Fault warning() {
         if (!bypassed.isEmpty()) {
             String names = String.join(", ", bypassed.keySet());
@@ -163,7 +166,10 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
                         + " If a program in between stalls, its backlog moves to the dead-letter queue");
     }
 
-    /** Returns whether a source sends in memory. It is never held, since its user prefers latency to completeness. */
+    /**
+     * Returns whether a source sends to a queue that is kept only in memory ({@code inMemory}). AION never holds back
+     * such a source, because that setting favors latency over completeness.
+     */
     private static boolean sendsInMemory(ServicesFile file, String name) {
         return InstanceRoutes.of(file)
                 .inMemoryKeys(file.microservice(name).orElseThrow())
@@ -223,7 +229,8 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
         }
 
         /**
-         * Returns the given microservices and everything upstream of them, stopping at those that match {@code isLast}.
+         * Returns the given microservices and everything upstream of them. A microservice that matches {@code isLast}
+         * is included, but its senders are not searched.
          */
         Set<String> upstream(Set<String> start, Predicate<String> isLast) {
             Set<String> found = new HashSet<>(start);

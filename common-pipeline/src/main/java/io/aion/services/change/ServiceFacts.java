@@ -152,7 +152,7 @@ final class ServiceFacts {
         return values;
     }
 
-    /** Converts a list. It may be a command, so the argument after a password option is masked too. */
+    /** Converts a list. The list may be a command, so the argument after a password option is masked as well. */
     private static Value list(List<String> entries) {
         return new Value(
                 String.join("\n", entries), Secrets.maskArguments(entries).toString());

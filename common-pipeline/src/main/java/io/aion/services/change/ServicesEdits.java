@@ -12,7 +12,10 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Edits a {@code services.yml} on behalf of a client that never sees its text. */
+/**
+ * Edits a {@code services.yml} for an API client that never sees the file's text, and so needs key paths instead of
+ * line numbers.
+ */
 public final class ServicesEdits {
 
     private static final String SERVICES = "microservices";
@@ -23,7 +26,7 @@ public final class ServicesEdits {
      * Removes microservices from a file. Comments are lost and aliases are expanded.
      *
      * @param content the file in UTF-8
-     * @return the new file in UTF-8, or empty if it has none of the microservices
+     * @return the new file in UTF-8, or empty if the file has none of the named microservices
      */
     public static Optional<byte[]> without(byte[] content, Set<String> names) {
         return YamlNodes.root(content)
@@ -52,6 +55,7 @@ public final class ServicesEdits {
 
     private static String keysAt(Node node, int line) {
         List<NodeTuple> entries = node instanceof MappingNode mapping ? mapping.getValue() : List.of();
+        // The line belongs to the last key that starts on or before it.
         for (NodeTuple entry : entries.reversed()) {
             if (entry.getKeyNode() instanceof ScalarNode key
                     && NodeFacts.at(key).line() <= line) {

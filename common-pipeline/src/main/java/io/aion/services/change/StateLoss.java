@@ -30,6 +30,7 @@ public final class StateLoss {
 
     /** Returns a warning for each rule that loses state. */
     public static List<Fault> warnings(ServicesFile before, ServicesFile after) {
+        // Maps each name in the old file to the same microservice in the new file, following renames.
         Map<String, Microservice> successors =
                 new HashMap<>(after.following(before).renamed());
         successors.putAll(after.microservices());
@@ -40,7 +41,8 @@ public final class StateLoss {
     }
 
     /**
-     * Returns a warning if a rule is removed, changes its kind or grouping, keeps fewer fields, or loses instances.
+     * Returns a warning if a rule is removed, changes its kind or its {@code by}, clears its alarms, keeps fewer
+     * fields, or loses instances.
      *
      * @param next the rule in the new file, or null if it is removed. The warning then points to line 1
      */
@@ -74,7 +76,8 @@ public final class StateLoss {
         if (!dropped.isEmpty()) {
             return warning(next.line(), next, "forgets the kept values of " + String.join(", ", dropped), KEPT_HINT);
         }
-        // The open windows of a removed instance still close normally.
+        // A lower scale removes instances together with their state. A window rule loses nothing, because the open
+        // windows of a removed instance still close normally.
         return next.scale() < old.scale() && !next.isWindow()
                 ? warning(
                         next.line(), next, "loses the " + contents + " of each number above " + next.scale(), KEPT_HINT)

@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds loops that no kanban can leave. A kanban can leave at a microservice that has no {@code nextService}, no
- * {@code default} entry or a key without targets, or that sends to another device or a named queue. A loop from which
- * such an exit is reachable is not reported, because the microservices choose their keys at run time.
+ * Finds routing loops that no kanban can leave. A loop with a reachable exit is not reported, because the microservices
+ * choose their connection keys at run time.
+ *
+ * <p>A microservice is an exit if, for example, its {@code nextService} has no {@code default} entry or has a key
+ * without targets. So is a microservice that sends to another device or to a queue named in its {@code env}.
  */
 public final class CycleCheck implements ServicesCheck {
 
@@ -43,6 +45,7 @@ public final class CycleCheck implements ServicesCheck {
     private static void report(ServicesDraft draft, List<String> cycle, Faults faults) {
         Microservice first = draft.file().microservices().get(cycle.getFirst());
         if (first != null) {
+            // The message lists at most 10 microservices, and ends with the first one again.
             List<String> shown = new ArrayList<>(cycle.size() <= 10 ? cycle : cycle.subList(0, 10));
             shown.add(cycle.size() <= 10 ? first.name() : "... -> " + first.name());
             faults.error(
@@ -69,6 +72,7 @@ public final class CycleCheck implements ServicesCheck {
                             targets.forEach(next -> senders.computeIfAbsent(next.name(), n -> new ArrayList<>())
                                     .add(service.name())));
         }
+        // Search backwards from the exits: the senders of a microservice that reaches an exit reach it too.
         while (!reachEnd.isEmpty()) {
             for (String sender : senders.getOrDefault(reachEnd.remove(), List.of())) {
                 if (free.add(sender)) {
@@ -82,8 +86,8 @@ public final class CycleCheck implements ServicesCheck {
     }
 
     /**
-     * Returns whether a kanban can leave the graph here. Invalid or unknown targets count as exits, to avoid a second
-     * error.
+     * Returns whether a kanban can leave the graph at this microservice. Invalid or unknown targets count as exits, to
+     * avoid a second error.
      */
     private static boolean canEnd(ServicesDraft draft, Microservice service) {
         Map<String, ?> known = draft.file().microservices();
@@ -99,6 +103,7 @@ public final class CycleCheck implements ServicesCheck {
                                         .anyMatch(next -> !next.device().isEmpty() || !known.containsKey(next.name())));
     }
 
+    /** Returns whether the microservice is built in, and passes on every kanban without a {@code where} filter. */
     private static boolean forwardsAll(Microservice service) {
         return service.readyMade()
                 .filter(readyMade -> readyMade.has(Trait.HANDS_ON_EACH)

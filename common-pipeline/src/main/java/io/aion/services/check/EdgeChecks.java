@@ -129,7 +129,8 @@ public final class EdgeChecks implements ServicesCheck {
         if (from.equals(to) || (from.isEmpty() && to.equals(here)) || (to.isEmpty() && from.equals(here))) {
             return;
         }
-        // A group is a wildcard for workers, such as cell-*. Only the master knows which nodes it matches.
+        // A group is a name pattern for workers, such as cell-*. Only the master, which manages the workers, knows
+        // which nodes match.
         if (Device.isGroup(from) || Device.isGroup(to)) {
             return;
         }
@@ -177,6 +178,9 @@ public final class EdgeChecks implements ServicesCheck {
         return names.size() <= 8 ? String.join(", ", names) : String.join(", ", names.subList(0, 8)) + ", ...";
     }
 
+    /**
+     * The target {@code next} of the microservice {@code from}, at {@code index} in the list under the connection key.
+     */
     private record Edge(ServicesDraft draft, Microservice from, String key, int index, Next next) {
 
         FilePosition at(String part) {

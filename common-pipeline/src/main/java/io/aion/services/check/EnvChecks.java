@@ -7,7 +7,7 @@ import io.aion.services.Microservice;
 import io.aion.services.Secrets;
 import java.util.regex.Pattern;
 
-/** Validates the values in {@code env}. Messages never contain a value. */
+/** Validates the variables in {@code env}, and rejects a masked device password. Messages never contain a value. */
 public final class EnvChecks implements ServicesCheck {
 
     private static final Pattern SECRET =
@@ -45,7 +45,9 @@ public final class EnvChecks implements ServicesCheck {
         }
     }
 
-    /** Rejects a masked value, so that the output of {@code get} can't be applied in place of the real secrets. */
+    /**
+     * Rejects a masked value, so that the output of {@code aionctl get} can't be applied in place of the real secrets.
+     */
     private static void rejectMasked(FilePosition at, Faults faults) {
         faults.error(
                 at,

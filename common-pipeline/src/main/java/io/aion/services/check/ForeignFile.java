@@ -38,14 +38,14 @@ public final class ForeignFile {
 
     private static final Pattern INDENTED_KEY = Pattern.compile("(?m)^( ++)microservices:");
 
-    /** Matches a misspelling of the key, which gets its own error. */
+    /** Matches a misspelling of {@code microservices}, which the check for unknown keys reports. */
     private static final Pattern SIMILAR_KEY =
             Pattern.compile("(?mi)^[^#\\r\\n]{0,200}micro.?serv|^services:|^mi\\w{9,13}:");
 
     private static final Pattern KEY_OF_MICROSERVICE = key("command|nextService|always|startup|scale|env");
 
     /**
-     * A kind of file.
+     * A kind of file that users may mistake for a services.yml.
      *
      * @param signs the patterns that must all match
      */
@@ -78,7 +78,7 @@ public final class ForeignFile {
     /**
      * Parses a file whose root must be a mapping.
      *
-     * @throws InvalidYamlException if it is not, or if the file is clearly not a services.yml
+     * @throws InvalidYamlException if the root is not a mapping, or if the file is clearly not a services.yml
      */
     public static YamlDocument document(byte[] content) {
         String text = YamlText.decode(content);
@@ -154,7 +154,10 @@ public final class ForeignFile {
         return new InvalidYamlException(FilePosition.START, "this is not a services.yml: " + what, hint);
     }
 
-    /** Returns a pattern for any of the keys outside a comment, at any depth of YAML or JSON. */
+    /**
+     * Returns a pattern that matches any of the keys outside a comment, at any depth of YAML or JSON. The names are
+     * separated by {@code |}.
+     */
     private static Pattern key(String names) {
         return Pattern.compile("(?m)^(?:[^#\\r\\n]{0,200}[\\s{,\"])?(?:" + names + ")\"?:");
     }

@@ -50,6 +50,7 @@ public final class NameChecks implements ServicesCheck {
     }
 
     private static void checkKey(ServicesDraft draft, Faults faults, Microservice service, String key) {
+        // Measure the longest routing key, which is that of the highest instance number.
         int bytes = bytes(Names.afterKey(key, MicroserviceKeys.MAX_SCALE));
         if (bytes > AMQP_MAX_BYTES && TextRules.CONNECTION_KEY.problem(key).isEmpty()) {
             faults.error(

@@ -19,7 +19,7 @@ public final class OptionChecks implements ServicesCheck {
     /** An interval below this is shorter than the startup of a process. */
     private static final long SHORT_INTERVAL_MS = 100;
 
-    /** The lowest allowed {@code maxRate}, in bytes per second. */
+    /** The lowest allowed {@code maxRate}. */
     private static final long MIN_RATE = 1_000;
     /**
      * Matches a whole command line in one entry: a bare program name followed by more words, or any text with an
@@ -61,7 +61,7 @@ public final class OptionChecks implements ServicesCheck {
         }
     }
 
-    /** Rejects a rate so low that even heartbeats would be late. */
+    /** Rejects a rate so low that even heartbeats would be late. A rate of 0 means that no limit is set. */
     private static void checkRate(ServicesDraft draft, Device device, Faults faults) {
         if (device.maxRate() > 0 && device.maxRate() < MIN_RATE) {
             faults.error(
@@ -119,8 +119,8 @@ public final class OptionChecks implements ServicesCheck {
     }
 
     /**
-     * Warns about an empty {@code folders} or {@code keep} in {@code personalData}, with which AION deletes nothing.
-     * These are not errors, because such files are already in use.
+     * Warns about an empty {@code folders} or {@code keep} in {@code personalData}, because AION then deletes nothing.
+     * These are not errors, because existing files with such entries must stay valid.
      */
     private static void checkPersonalData(ServicesDraft draft, Microservice service, Faults faults) {
         if (service.personalData().isEmpty() || !draft.isValid(service, "personalData")) {
@@ -139,6 +139,7 @@ public final class OptionChecks implements ServicesCheck {
                         "add a time, as in: keep: 24h"));
     }
 
+    /** Checks the options for ordering, copies, fast delivery and tracing against each other. */
     private static void checkModes(ServicesDraft draft, Microservice service, Faults faults) {
         if (service.order() == Order.STRICT && service.multiple()) {
             faults.error(

@@ -43,6 +43,7 @@ public final class PartialReadingChecks implements ServicesCheck {
             machine.readyMade()
                     .filter(builtIn -> builtIn.has(Trait.REACHES_MACHINE))
                     .filter(builtIn -> builtIn.settings().containsKey("deadband"))
+                    // Every reading has the field 'machine', which the connector adds itself.
                     .ifPresent(builtIn -> new Walk(draft, faults, machine.name(), builtIn.settings(), new HashSet<>())
                             .visitReceivers(machine, Set.of("machine")));
         }
@@ -86,6 +87,7 @@ public final class PartialReadingChecks implements ServicesCheck {
                         .filter(tag -> !present.contains(tag) && isTag(tag))
                         .filter(tag -> visited.add(List.of(target.name(), path, tag)))
                         .forEach(tag -> warn(target, builtIn, path, tag));
+                // A later entry of 'set' may use the field that this entry calculates.
                 if (computes && path.startsWith("set.")) {
                     present.add(PartialReadings.tag(path.substring("set.".length())));
                 }
@@ -97,8 +99,8 @@ public final class PartialReadingChecks implements ServicesCheck {
         }
 
         /**
-         * Returns the tags that a setting needs. For alarms and tables this includes optional tags: a missing tag would
-         * clear the alarm, or put a null into the table.
+         * Returns the tags that a setting needs. A tag that the setting marks as optional is left out, except for
+         * alarms and tables: a missing tag would clear the alarm, or put a null into the table.
          */
         private static Stream<String> neededTags(ReadyMade builtIn, String setting, String text) {
             if (builtIn.has(Trait.RULE) && EXPRESSIONS.contains(setting)) {
@@ -121,8 +123,8 @@ public final class PartialReadingChecks implements ServicesCheck {
         }
 
         /**
-         * Returns whether a name may be one of the connector's tags. Any name may be if the tags are listed in a
-         * separate file or for each unit, because this check does not read those lists.
+         * Returns whether a name may be one of the connector's tags. If the tags are listed in a separate file or for
+         * each Modbus unit, this check does not know them and accepts any name.
          */
         private boolean isTag(String name) {
             return !(settings.get("read") instanceof Map<?, ?> read)
@@ -131,6 +133,7 @@ public final class PartialReadingChecks implements ServicesCheck {
         }
 
         private void warn(Microservice target, ReadyMade builtIn, String path, String tag) {
+            // A connector that reads several machines or units needs a rule that remembers the tag for each of them.
             String by = settings.containsKey("machines")
                     ? "by: machine.name, "
                     : settings.containsKey("units") ? "by: machine.unit, " : "";
@@ -146,6 +149,7 @@ public final class PartialReadingChecks implements ServicesCheck {
                             + keep);
         }
 
+        /** Returns the tags that the keys of a setting such as {@code keep} or {@code set} name. */
         private static Stream<String> names(ReadyMade builtIn, String setting) {
             return builtIn.settings().get(setting) instanceof Map<?, ?> fields
                     ? fields.keySet().stream().map(name -> PartialReadings.tag(name.toString()))

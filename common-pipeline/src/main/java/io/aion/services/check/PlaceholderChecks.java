@@ -17,7 +17,7 @@ public final class PlaceholderChecks implements ServicesCheck {
     /** Matches a placeholder, but not <code>${secret:name}</code>, JSON or a GUID in braces. */
     private static final Pattern PLACEHOLDER = Pattern.compile("(?U)(?<!\\$)\\{\\$?[^\\W\\d][\\w.]*\\??}");
 
-    /** Matches a named topic level, which is valid in {@code subscribe} of mqtt. */
+    /** Matches a named MQTT topic level, as in <code>plant/{line}/speed</code>, which is valid in {@code subscribe}. */
     private static final Pattern NAMED_LEVEL = Pattern.compile("(?U)(?<![^/])\\{\\w+}(?![^/])");
 
     @Override

@@ -36,6 +36,7 @@ public final class PortChecks implements ServicesCheck {
                             "port " + port.port() + "/" + port.protocol() + " of '" + service.name()
                                     + "' is given twice");
                 }
+                // A nodePort of 0 means that none is set.
                 if (port.nodePort() != 0) {
                     FilePosition at = draft.of(service, "ports", i, "nodePort");
                     claim(nodePorts, port.nodePort(), port.protocol(), service.name(), at, faults);
@@ -56,6 +57,7 @@ public final class PortChecks implements ServicesCheck {
         }
     }
 
+    /** Records the owner of a node port, and reports an error if the port already has one. */
     private static void claim(
             Map<String, String> taken, int nodePort, String protocol, String user, FilePosition at, Faults faults) {
         String other = taken.putIfAbsent(nodePort + "/" + protocol, user);

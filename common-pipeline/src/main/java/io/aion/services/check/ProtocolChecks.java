@@ -19,8 +19,9 @@ final class ProtocolChecks {
     /** Matches a Mitsubishi input or output address with a non-octal digit, such as {@code X18}. */
     private static final Pattern NOT_OCTAL = Pattern.compile("[XY][0-7]*[89A-F].*");
 
+    /** Matches the start of a named group in a regular expression. Group 1 is its name. */
     private static final Pattern NAMED_GROUP = Pattern.compile("(?<!\\\\)\\(\\?P?<([^=!>][^>]*)>");
-    /** Matches a character class, escape, comment or backreference. */
+    /** Matches a character class, escape, comment or backreference in a regular expression. */
     private static final Pattern ATOM =
             Pattern.compile("\\[\\^?+]?+(?:\\\\.|[^]\\\\])*+]|\\\\.|\\(\\?(?:#|P=)[^)]*\\)", Pattern.DOTALL);
 
@@ -78,8 +79,8 @@ final class ProtocolChecks {
     }
 
     /**
-     * Rejects the key if {@code read} lists its addresses inline. The key applies only to a tag list, which is a
-     * separate file.
+     * Rejects a key that applies only to a tag list (a separate file of addresses), if {@code read} lists its addresses
+     * inline.
      */
     private static void requireTagList(String key, Fields settings, Faults faults) {
         Field field = settings.fields().get(key);
@@ -107,8 +108,8 @@ final class ProtocolChecks {
     }
 
     /**
-     * Checks a Python regular expression. Java validates only its structure, because the dialects differ in group
-     * names, escapes and braces.
+     * Returns the syntax error of a Python regular expression, if any. Java's parser checks only the structure, because
+     * the dialects differ in group names, escapes and braces.
      */
     private static Optional<String> syntaxFault(String pattern) {
         if (PYTHON_ONLY.matcher(pattern).find()) {

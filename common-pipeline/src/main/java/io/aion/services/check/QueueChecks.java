@@ -54,6 +54,8 @@ public final class QueueChecks implements ServicesCheck {
                     readIn.put(queue, vhost(queues));
                 }));
         all.forEach((service, queues) -> {
+            // Check the queues that the microservice reads, and then those that it writes. The key is the variable's
+            // name.
             queues.from()
                     .forEach((key, names) -> names.forEach(queue -> checkName(draft, service, key, queue, faults)));
             checkUrl(draft, service, queues, faults);
@@ -71,8 +73,8 @@ public final class QueueChecks implements ServicesCheck {
     }
 
     /**
-     * Warns about a variable that looks like a queue name but is not one that AION reads. Numbers, booleans and
-     * references are exempt.
+     * Warns about a variable that seems to name a queue, but is not one of the variables from which AION takes queue
+     * names. Numbers, booleans, references to other queue variables and AION's own queues are exempt.
      */
     private static void checkVariables(ServicesDraft draft, Microservice service, Faults faults) {
         Set<String> known = new HashSet<>();
@@ -126,6 +128,7 @@ public final class QueueChecks implements ServicesCheck {
         }
     }
 
+    /** Returns the variable that defines the microservice's RabbitMQ URL. */
     private static String urlVariable(Microservice service, NamedQueues queues) {
         return queues.url().equals(service.env().get(NamedQueues.URL)) ? NamedQueues.URL : NamedQueues.ADDRESS;
     }
@@ -149,8 +152,8 @@ public final class QueueChecks implements ServicesCheck {
     }
 
     /**
-     * Warns about a URL that can't be parsed, and so has no virtual host. A URL with a secret reference can't be
-     * checked yet.
+     * Warns about a URL that can't be parsed. The sign of such a URL is a missing virtual host. A URL with a secret
+     * reference is skipped, because the secret is known only at startup.
      */
     private static void checkUrl(ServicesDraft draft, Microservice service, NamedQueues queues, Faults faults) {
         if (!queues.url().isEmpty()

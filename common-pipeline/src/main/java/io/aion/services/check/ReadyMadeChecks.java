@@ -39,7 +39,6 @@ public final class ReadyMadeChecks implements ServicesCheck {
     }
 
     private static void checkEntry(ServicesDraft draft, Microservice service, Fields entry, Faults faults) {
-        // empty() holds the keys that were written without a value.
         Optional.ofNullable(entry.empty().get(KEY)).ifPresent(at -> reportEmpty(at, faults));
         Values.group(entry, KEY).ifPresent(chosen -> {
             chosen.empty()
@@ -68,8 +67,9 @@ public final class ReadyMadeChecks implements ServicesCheck {
     }
 
     /**
-     * Warns if a machine connector feeds Sparkplug or an OPC UA server without an {@code offline} route, which reports
-     * that the machine is unreachable. Their clients treat a value as current until they are told otherwise.
+     * Warns if a machine connector feeds Sparkplug or an OPC UA server without an {@code offline} route. That route
+     * reports that the machine is unreachable. Without it, Sparkplug and OPC UA clients keep showing the last values as
+     * current.
      */
     private static void checkOfflineRoute(ServicesDraft draft, Microservice machine, Faults faults) {
         if (machine.nextService().containsKey("offline") || !draft.isValid(machine, "nextService")) {
@@ -94,12 +94,13 @@ public final class ReadyMadeChecks implements ServicesCheck {
         faults.error(at, "'" + KEY + "' names none", "there are " + String.join(", ", ReadyMadeCatalog.names()));
     }
 
+    /** Checks the ready-made against its senders, the microservice's other keys and the size limit. */
     private static void checkOtherKeys(ServicesDraft draft, Microservice service, ReadyMade readyMade, Faults faults) {
         boolean table = readyMade.has(Trait.WRITES_ROWS) && readyMade.settings().containsKey("columns");
         // Without a placeholder in its name, all readings go to the same Sparkplug device.
         boolean oneDevice = readyMade.name().equals("sparkplug")
                 && !readyMade.values().getOrDefault("device", "").contains("{");
-        // losesMachine: readings of several machines arrive, and nothing records which machine each came from.
+        // Warn if readings of several machines arrive, and no setting records which machine each came from.
         if ((table || oneDevice) && new SourceGraph(draft.file()).losesMachine(service)) {
             faults.warning(
                     draft.keyOf(service, KEY),
@@ -126,6 +127,9 @@ public final class ReadyMadeChecks implements ServicesCheck {
         }
     }
 
+    /**
+     * Recursively checks a setting for malformed secrets, lists with too few entries, and dependencies between keys.
+     */
     private static void checkValue(String name, Field field, SettingsSchema schema, Faults faults) {
         switch (field.value()) {
             case Leaf leaf -> EnvChecks.checkSecrets(name, leaf.value().toString(), leaf.at(), faults);
@@ -154,6 +158,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
         }
         List<String> exclusive = schema.at("not").texts("required");
         fields.fields().forEach((key, field) -> {
+            // Report mutually exclusive keys only once, at the last of them.
             if (!exclusive.isEmpty() && key.equals(exclusive.getLast()) && given.containsAll(exclusive)) {
                 faults.error(
                         field.keyAt(),
@@ -180,8 +185,8 @@ public final class ReadyMadeChecks implements ServicesCheck {
     }
 
     /**
-     * Returns whether there are keys to choose from and none is given. A key with an invalid value counts as given, to
-     * avoid a second error.
+     * Returns whether the list has at least one key, and the mapping has none of them. A key with an invalid value
+     * counts as present, to avoid a second error.
      */
     private static boolean lacksAll(List<String> keys, Fields fields) {
         return !keys.isEmpty()

@@ -67,6 +67,8 @@ public final class RuleChecks implements ServicesCheck {
             if (draft.isValid(service, KEY) && draft.isValid(service, "nextService")) {
                 checkKeys(draft, service, faults);
             }
+            // Warn if the rule mixes the readings of several origins, and suggest the value of 'by' that separates
+            // them.
             new OriginMixing(draft.file())
                     .missingBy(service)
                     .ifPresent(by -> faults.warning(
@@ -84,6 +86,7 @@ public final class RuleChecks implements ServicesCheck {
         });
     }
 
+    /** Returns the position in the file of a fault within a rule's setting. */
     private static FilePosition position(
             ServicesDraft draft, Microservice service, InvalidSettingsException.Setting fault) {
         ReadyMade builtIn = service.readyMade().orElseThrow();
@@ -121,7 +124,7 @@ public final class RuleChecks implements ServicesCheck {
         }
     }
 
-    /** Reports an unknown time zone. The model omits such a zone, although the file has the key. */
+    /** Reports an unknown time zone. In that case the parsed model has no zone, although the file has the key. */
     private static void checkTimeZone(ServicesDraft draft, Faults faults) {
         if (draft.file().timeZone().isEmpty()
                 && draft.root().fields().get("timeZone") instanceof Item.Field field

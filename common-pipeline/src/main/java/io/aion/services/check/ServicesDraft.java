@@ -62,7 +62,10 @@ public record ServicesDraft(ServicesFile file, Fields root) {
         return entry(service).map(fields -> fields.fields().containsKey(key)).orElse(false);
     }
 
-    /** Returns the position of a key without a value in one of a microservice's groups. */
+    /**
+     * Returns the position of a key that has no value, such as {@code keep} in a microservice's group
+     * {@code personalData}. Returns empty if the key is absent or has a value.
+     */
     Optional<FilePosition> emptyKeyAt(Microservice service, String group, String key) {
         return entry(service)
                 .flatMap(fields -> Values.group(fields, group))

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class ShowChecks {
 
-    /** The maximum number of curves (time-series charts). The history of each takes 114 KB of memory. */
+    /** The maximum number of curves (time-series charts) on all pages. The history of each takes 114 KB of memory. */
     private static final int MAX_CURVES = 100;
 
     private static final List<String> KINDS =
@@ -52,7 +52,10 @@ final class ShowChecks {
 
     /** Matches the start of an SQL statement that modifies data. */
     private static final Pattern CHANGES_ROWS = Pattern.compile("(?i)\\s*(insert|update|delete|replace|merge)\\b");
-    /** Matches only simple names, because braces in an SQL statement may also be JSON or an array. */
+    /**
+     * Matches a placeholder such as <code>{serial}</code> in an SQL statement. Only simple names match, because braces
+     * there may also be JSON or an array.
+     */
     private static final Pattern PLACEHOLDER = Pattern.compile("(?U)(?<!\\$)\\{([^\\W\\d]\\w*)}");
 
     private final ServicesDraft draft;
@@ -108,7 +111,7 @@ final class ShowChecks {
                     "as in: button: Good, send: {judge: {good: true}}");
         }
         Values.groups(entry, "show").forEach(this::checkEntry);
-        // If all values are valid, only a button with nothing to send yields no item.
+        // An entry with valid values yields no item only if it is a button without a usable 'send'.
         Optional<ShowItem> item = ShowKeys.item(entry, draft.names("microservices"));
         if (item.isPresent()) {
             checkItem(item.get(), entry.at());
@@ -143,7 +146,10 @@ final class ShowChecks {
         }
     }
 
-    /** Checks a lookup. It must have no side effects, because it is not audited and a download repeats it. */
+    /**
+     * Checks a lookup, a widget that runs an SQL query. The query must have no side effects, because AION does not
+     * audit it, and runs it again when the user downloads the result.
+     */
     private void checkLookup(ShowItem.Lookup lookup, Microservice service, FilePosition at) {
         String prefix = "'" + service.name() + "' is a 'lookup', but ";
         String query = service.readyMade()
@@ -169,6 +175,7 @@ final class ShowChecks {
                         "add it to 'fields', as in: fields: {" + name + ": Its label}"));
     }
 
+    /** Checks a {@code tiles} or {@code rows} entry, which repeats its widgets for each value of one field. */
     private void checkRepeat(ShowItem.Repeat repeat, FilePosition at) {
         List<ShowItem.Reading> readings = ShowItem.ofType(ShowItem.Reading.class, repeat.show());
         if (readings.isEmpty()
@@ -239,9 +246,9 @@ final class ShowChecks {
     }
 
     /**
-     * Returns the names in a machine connector's {@code read} or {@code write}. Returns empty if they are unknown: for
-     * other microservices, if the setting names a file, which exists only on the device, and if Modbus units
-     * have their own tags.
+     * Returns the tag names in a machine connector's {@code read} or {@code write}. Returns empty if the names are
+     * unknown. That is the case if the microservice is not a machine connector, if the setting names a file on the
+     * device, or if Modbus units list their own tags.
      */
     private Optional<Set<String>> tagNames(Microservice service, String key) {
         return service.readyMade()

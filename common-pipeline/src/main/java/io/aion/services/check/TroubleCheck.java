@@ -7,7 +7,7 @@ import java.util.Set;
 
 /**
  * Checks that the microservice named in {@code trouble.to}, which gets AION's health alerts, exists and accepts kanban.
- * One without a queue does not, and neither does a rule that is a source ({@code schedule}).
+ * A microservice accepts none if it has no queue, or if it is the built-in {@code schedule}, which only sends.
  */
 public final class TroubleCheck implements ServicesCheck {
 

@@ -46,7 +46,7 @@ public final class UserPageChecks implements ServicesCheck {
         new ShowChecks(draft, faults).check();
     }
 
-    /** Returns the nearest microservice that writes to a machine, and that a kanban from the page can reach. */
+    /** Follows the routes from the page breadth-first, and returns the first microservice that writes to a machine. */
     private static Optional<String> writableMachine(ServicesFile file, UserPage page) {
         List<String> reached = new ArrayList<>(page.receivers());
         for (int i = 0; i < reached.size(); i++) {

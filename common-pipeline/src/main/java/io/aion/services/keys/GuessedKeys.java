@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  */
 final class GuessedKeys implements KeyHints {
 
+    /** Keys that users guess for one purpose, and the advice for all of them. */
     private record Guess(String advice, List<String> keys) {
         Guess(String advice, String keys) {
             this(advice, List.of(keys.split(" ")));
@@ -56,7 +57,10 @@ final class GuessedKeys implements KeyHints {
 
     private GuessedKeys() {}
 
-    /** Creates a group that rejects the guessed keys and only warns about other unknown ones. */
+    /**
+     * Creates a group (a YAML mapping with predefined keys) that rejects the guessed keys, and only warns about other
+     * unknown ones.
+     */
     static Group group(String title, List<Key> keys) {
         return new Group(title, keys, false, new GuessedKeys());
     }
@@ -71,6 +75,7 @@ final class GuessedKeys implements KeyHints {
                 .splitAsStream(name)
                 .map(word -> word.toLowerCase(Locale.ROOT))
                 .toList();
+        // Reduce the name to a keyword in it, or else to lower case without separators: 'rate_limit' is 'ratelimit'.
         String key = words.stream().filter(KEYWORDS::contains).findFirst().orElse(String.join("", words));
         if (group == ServicesKeys.FILE) {
             return advice(key, EDGE, SCHEDULE, RULES);

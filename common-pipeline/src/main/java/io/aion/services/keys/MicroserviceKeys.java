@@ -18,7 +18,8 @@ import java.util.List;
  * Defines the keys of a microservice in {@code services.yml}, and of the groups below it.
  *
  * <p>The arguments of {@code Key.of} are the name, the allowed values, the default and the description for the
- * documentation, and then the wrong names for which this key is suggested. {@code Key.required} has no default.
+ * documentation. Any further arguments are synonyms: AION does not accept them, but suggests this key instead.
+ * {@code Key.required} has no default.
  *
  * <p>A group is a YAML mapping with predefined keys. {@link GuessedKeys#group} creates one that rejects commonly
  * guessed wrong keys, and only warns about other unknown ones.
@@ -96,6 +97,7 @@ public final class MicroserviceKeys {
                                     "none",
                                     "CPU, written as in Kubernetes: `500m`, `2`",
                                     "cpus")))
+            // Also accept the resources of device plugins, such as squat.ai/serial.
             .withOthers(Key.of(
                     "[a-z0-9][a-z0-9.-]*/[A-Za-z0-9][A-Za-z0-9._-]*",
                     new Text(TextRule.of("[0-9]+", 9, "a whole number", "1")),
@@ -114,7 +116,9 @@ public final class MicroserviceKeys {
                             "request"),
                     Key.of("limits", AMOUNTS, "none", "the most that it may use on Kubernetes", "limit")));
 
-    /** The maximum number of folders or fields with personal data. Each is searched for in all stored data. */
+    /**
+     * The maximum number of folders or fields with personal data. An erasure searches all stored data for each of them.
+     */
     private static final int MAX_PERSONAL = 50;
 
     /** This group is strict (the last argument): every unknown key is an error. */
@@ -203,6 +207,7 @@ public final class MicroserviceKeys {
                             "maxReplicas"),
                     Key.of(
                             "interval",
+                            // The last argument is the unit, 1 ms, so the user may also write a duration such as 5s.
                             new WholeNumber(0, YEAR_MS, "it is in milliseconds, and at most a year", 1),
                             "none",
                             "time between two starts, in milliseconds",

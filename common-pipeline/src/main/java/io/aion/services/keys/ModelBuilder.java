@@ -66,6 +66,7 @@ public final class ModelBuilder {
     }
 
     private static TroubleTargets trouble(Fields root) {
+        // The section 'trouble' says where AION sends its health alerts.
         return group(root, "trouble")
                 .map(keys -> new TroubleTargets(text(keys, "to", ""), text(keys, "heartbeat", "")))
                 .orElse(TroubleTargets.NONE);
@@ -81,8 +82,8 @@ public final class ModelBuilder {
                 text(fields, "password", ""),
                 text(fields, "aionHome", "/var/lib/aion"),
                 (int) integer(fields, "aionPort", Device.AION_PORT),
-                // In the model, 0 means unlimited. An explicit 0 therefore becomes 1, which a later check rejects as
-                // too low.
+                // In the model, 0 means unlimited. An explicit 0 is therefore stored as 1, which OptionChecks rejects
+                // as too low.
                 fields.fields().containsKey("maxRate") ? Math.max(1, Amounts.bytes(text(fields, "maxRate", ""))) : 0,
                 list(fields, "allow"),
                 text(fields, "publicKey", ""));
@@ -98,6 +99,7 @@ public final class ModelBuilder {
                 name,
                 list(fields, "command"),
                 flag(fields, "fromFolder"),
+                // A ready-made (a built-in microservice) starts with AION and keeps running by default.
                 flag(fields, "startup", readyMade.isPresent()),
                 flag(fields, "always", readyMade.isPresent()),
                 (int) integer(fields, "scale", 1),
@@ -122,6 +124,7 @@ public final class ModelBuilder {
                 (int) integer(fields, "gpu", 0),
                 list(fields, "supplementalGroups").stream().map(Long::valueOf).toList(),
                 text(fields, "order", "").equals("strict") ? Order.STRICT : Order.NORMAL,
+                // 'inMemory' implies 'fast'.
                 flag(fields, "fast") || flag(fields, "inMemory"),
                 flag(fields, "inMemory"),
                 Optional.of(text(fields, "cycle", ""))
@@ -135,7 +138,7 @@ public final class ModelBuilder {
                 field.keyAt().line());
     }
 
-    /** Builds the targets of a key. A target that names this device is treated as local. */
+    /** Builds the targets of a connection key. A target that names this device is treated as local. */
     private static List<Next> targets(Field field, String deviceName) {
         return ((Items) field.value())
                 .items().stream()
@@ -187,6 +190,7 @@ public final class ModelBuilder {
                 .findFirst();
     }
 
+    /** Converts parsed values to plain maps, lists and scalars, without their positions. */
     private static Map<String, Object> unwrap(Fields fields) {
         Map<String, Object> plain = new LinkedHashMap<>();
         fields.fields().forEach((key, field) -> plain.put(key, unwrap(field.value())));
@@ -207,6 +211,7 @@ public final class ModelBuilder {
                 .orElse(Map.of());
     }
 
+    /** Converts each entry of the mapping under a key, and returns the results by name in file order. */
     private static <V> Map<String, V> byName(Fields parent, String key, BiFunction<Field, String, V> factory) {
         Map<String, V> result = new LinkedHashMap<>();
         group(parent, key)

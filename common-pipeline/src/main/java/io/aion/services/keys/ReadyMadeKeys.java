@@ -6,7 +6,10 @@ import io.aion.services.shape.Shape.Group;
 /** The settings of the ready-mades (AION's built-in connectors and rules), as keys of {@code services.yml}. */
 public final class ReadyMadeKeys {
 
-    /** The value of the key {@code readyMade}. */
+    /**
+     * The value of the key {@code readyMade}: a mapping with one optional key for each ready-made. The group is strict,
+     * so an unknown name is an error.
+     */
     static final Group GROUP = new Group(
             "'readyMade'",
             ReadyMadeCatalog.names().stream()

@@ -16,11 +16,11 @@ import java.util.List;
  * JSON Schema and the reference are all derived from this table.
  *
  * <p>The arguments of {@code Key.of} are the name, the allowed values, the default and the description for the
- * documentation, and then the wrong names for which this key is suggested.
+ * documentation. Any further arguments are synonyms: AION does not accept them, but suggests this key instead.
  */
 public final class ServicesKeys {
 
-    /** Limits what one file can make RabbitMQ and Kubernetes create. No device runs this many. */
+    /** Limits how many queues and pods one file can make RabbitMQ and Kubernetes create. No device runs this many. */
     static final int MAX_MICROSERVICES = 2_000;
 
     private static final int MAX_DEVICES = 1_000;

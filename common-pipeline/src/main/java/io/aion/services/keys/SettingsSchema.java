@@ -26,14 +26,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record SettingsSchema(Map<?, ?> keywords) {
 
-    /** Matches a text with a secret or variable. It is expanded only at startup, so the program must validate it. */
+    /**
+     * Matches a text with a secret or variable. Such a text is expanded only at startup, so the schema accepts it and
+     * the program validates the result.
+     */
     private static final String HAS_VARIABLE = "[^\\u0000]*\\$(?:\\{secret:|\\()[^\\u0000]*";
 
     private static final Map<String, Integer> UNIT_MILLIS = Map.of("ms", 1, "s", 1_000);
     private static final int MAX_ENTRIES = 500;
     private static final SettingsSchema EMPTY = new SettingsSchema(Map.of());
 
-    /** Converts the node to a key of services.yml. {@code title} names its group in messages. */
+    /** Converts the node to a key of services.yml. If the value is a mapping, messages call it {@code title}. */
     Key key(String name, String title, boolean required) {
         String description = text("description", "");
         Shape shape = shape(title);
@@ -61,7 +64,7 @@ public record SettingsSchema(Map<?, ?> keywords) {
         return list(keyword).stream().map(Object::toString).toList();
     }
 
-    /** Returns the keys of which at least one is required. */
+    /** Returns the keys that the keyword {@code anyOf} lists as required. At least one of them must be present. */
     public List<String> anyOf() {
         return list("anyOf").stream()
                 .flatMap(item -> new SettingsSchema((Map<?, ?>) item).texts("required").stream())
@@ -76,6 +79,7 @@ public record SettingsSchema(Map<?, ?> keywords) {
                 .orElse("");
     }
 
+    /** Returns the integer under a keyword, or the fallback. */
     public int number(String keyword, int fallback) {
         return keywords.get(keyword) instanceof Number number ? number.intValue() : fallback;
     }
@@ -88,6 +92,7 @@ public record SettingsSchema(Map<?, ?> keywords) {
             return map(title, textShape());
         }
         if (texts("type").equals(List.of("string", "number", "boolean", "null"))) {
+            // The argument allows null.
             return new Shape.Scalar(true);
         }
         return switch (text("type", "")) {
@@ -120,7 +125,8 @@ public record SettingsSchema(Map<?, ?> keywords) {
                 .children()
                 .forEach((name, node) -> keys.add(node.key(
                         name, "'" + name + "' of " + title, texts("required").contains(name))));
-        // Reject unknown keys. A misspelled 'password' or 'columns' would otherwise show only on the remote system.
+        // Reject unknown keys. A misspelled 'password' or 'columns' would otherwise be noticed only on the remote
+        // system.
         return new Group(title, keys, true);
     }
 

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Defines the keys of an entry in a page's {@code show}, which is one widget of a dashboard, and builds its
- * {@link ShowItem}. The arguments of {@link Key#of} are the name, the type, the default, the description, and any other
- * names for which the key is suggested.
+ * {@link ShowItem}. The arguments of {@link Key#of} are the name, the type, the default, and the description. Any
+ * further arguments are synonyms, for which AION suggests this key.
  */
 public final class ShowKeys {
 
@@ -40,14 +40,20 @@ public final class ShowKeys {
     private static final Text NUMBER =
             new Text(TextRule.of("-?[0-9]+(\\.[0-9]+)?", 30, "a number, with a point before its decimals", "180.5"));
     static final Text LABEL = new Text(TextRule.of("[^\\u0000]+", 100, "a text", ""));
-    /** Excludes {@code aion-*} and {@code aionPage}, the fields that AION itself adds to a kanban. */
+    /**
+     * The name of a field that a widget sends. Excludes {@code aion-*} and {@code aionPage}, which AION itself adds to
+     * a kanban.
+     */
     private static final TextRule SENT_FIELD =
             TextRule.of("(?!aion-|aionPage$)[^\\u0000]+", 300, "the name of a field that is not AION's", "lamp");
 
     private static final Text FIELD_PATH = new Text(TextRule.of(
             "(?!aion-|aionPage(\\.|$)|\\$)[^.\\u0000]+(\\.[^.\\u0000]+)*", 300, "a field of the kanban", "machine"));
 
-    /** The keys that are also allowed inside {@code tiles} and {@code rows}, which repeat their entries. */
+    /**
+     * The keys that are allowed both on a page and inside {@code tiles} and {@code rows}, which repeat their entries.
+     * The group is strict (the last argument): every unknown key is an error.
+     */
     private static final Group REPEATED_ITEM = new Group(
             "a repeated item",
             List.of(
@@ -190,6 +196,7 @@ public final class ShowKeys {
                 .toList();
     }
 
+    /** Builds a {@code value}, {@code curve} or {@code input}, the items that refer to one field. */
     private static ShowItem withField(Fields entry, FieldPath field) {
         String label = Values.text(entry, "label").orElse(field.path());
         String unit = Values.text(entry, "unit").orElse("");

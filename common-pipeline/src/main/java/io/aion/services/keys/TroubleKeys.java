@@ -8,7 +8,12 @@ import io.aion.services.shape.TextRules;
 import java.net.URL;
 import java.util.List;
 
-/** Defines the keys of the {@code trouble} section of services.yml, which says where AION sends its health alerts. */
+/**
+ * Defines the keys of the {@code trouble} section of services.yml, which says where AION sends its health alerts.
+ *
+ * <p>The arguments of {@link Key#of} are the name, the type, the default and the description. Any further arguments are
+ * synonyms, for which AION suggests this key.
+ */
 final class TroubleKeys {
 
     private static final TextRule URL = TextRule.of(

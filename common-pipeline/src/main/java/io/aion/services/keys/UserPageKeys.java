@@ -21,14 +21,15 @@ import java.util.Locale;
 
 /**
  * Defines the keys of a user-defined web page, an entry of {@code pages} in services.yml, and builds its
- * {@link UserPage}. The arguments of {@link Key#of} are the name, the type, the default, the description, and any wrong
- * names for which the key is suggested.
+ * {@link UserPage}. The arguments of {@link Key#of} are the name, the type, the default, and the description. Any
+ * further arguments are synonyms, for which AION suggests this key.
  */
 public final class UserPageKeys {
 
     /** The maximum number of pages, each of which has its own web server. */
     private static final int MAX_PAGES = 20;
 
+    /** The maximum number of microservices or topics in one list. */
     private static final int MAX_NAMES = 50;
 
     /** A page must use a subfolder, because the folder of services.yml may contain passwords. */
@@ -45,6 +46,7 @@ public final class UserPageKeys {
     private static final ListOf SERVICES = new ListOf(new Text(TextRules.SERVICE_NAME), MAX_NAMES, "- reception");
     private static final ListOf TOPICS = new ListOf(new Text(TextRules.OTHER_NAME), MAX_NAMES, "- visitors");
 
+    /** The keys of a page. The group is strict (the last argument): every unknown key is an error. */
     public static final Group PAGE = new Group(
             "a page",
             List.of(

@@ -38,7 +38,7 @@ import java.util.function.Function;
 
 /**
  * Parses {@code services.yml}, or the equivalent {@code project.yml}. It never throws for invalid input, but returns
- * all faults at once.
+ * all faults (errors and warnings) at once.
  */
 public final class ServicesParser {
 
@@ -78,6 +78,7 @@ public final class ServicesParser {
     public static ParsedServices parseAccepted(byte[] content, String fileName) {
         return parseWith(
                 content,
+                // The argument 'true' keeps some newer errors as warnings, because this file was accepted before.
                 new Faults(fileName, true),
                 faults -> YamlReader.read(content)
                         .map(document -> fields(document, faults).map(fields -> validate(fields, faults)))
@@ -89,9 +90,9 @@ public final class ServicesParser {
         Optional<ServicesFile> file = Optional.empty();
         try {
             file = read.apply(faults);
-            // Comments at the end of a file record which version of each program folder to run. They apply only in a
-            // file that a master (a managing device) has generated for a worker. The master itself runs its folders as
-            // they are.
+            // A master (a managing device) generates the file for each of its workers. Trailing comments in such a file
+            // pin the version of each program folder. They are ignored in any other file, because the master runs its
+            // own folders as they are.
             if (DevicePart.masterOf(content).isPresent()) {
                 file = file.map(part -> part.withPrograms(ProgramPins.read(content)));
             }
@@ -115,6 +116,7 @@ public final class ServicesParser {
         return misplaced ? Optional.empty() : fields.map(read -> validate(read, faults));
     }
 
+    /** Parses the values of a document and validates each by itself, without the checks that span several values. */
     public static Optional<Fields> fields(YamlDocument document, Faults faults) {
         return new ShapeReader(document, faults)
                 .read(document.root(), ServicesKeys.FILE, "the file")

@@ -40,8 +40,8 @@ public final class IndentationCheck {
     /**
      * A mapping or list of the file.
      *
-     * @param called its name in messages
-     * @param last whether it is the last entry of its parent, so that a less indented line can leave the parent too
+     * @param called the name of this mapping or list in messages
+     * @param last false if a sibling follows it, or follows the list that contains it
      */
     private record Level(Shape shape, String called, Node node, boolean last) {
 
@@ -82,7 +82,8 @@ public final class IndentationCheck {
 
     /** Checks the entries of one mapping, and removes the misplaced ones from the list. */
     private void walk(List<NodeTuple> entries, Level here, List<Level> outer) {
-        // The mappings inside the previous entry, to which an under-indented entry may belong.
+        // The mappings that are still open at the end of the previous entry. An under-indented entry may belong to one
+        // of them.
         List<Level> inner = List.of();
         for (int i = 0; i < entries.size(); i++) {
             NodeTuple entry = entries.get(i);
@@ -106,6 +107,7 @@ public final class IndentationCheck {
                 Level value = new Level(shape.get(), quoted(entry), entry.getValueNode(), rest.isEmpty());
                 boolean hadEntries = !YamlNodes.tuples(value.node()).isEmpty();
                 walk(value, Stream.concat(Stream.of(here), outer.stream()).toList());
+                // If all nested entries were removed as misplaced, treat the key as having no value.
                 if (hadEntries && YamlNodes.tuples(value.node()).isEmpty()) {
                     entries.set(i, ShapeMatch.withoutValue(entry));
                 }
@@ -138,15 +140,15 @@ public final class IndentationCheck {
         return open;
     }
 
-    /** Reports an entry that belongs in a mapping that ends just before it, and returns whether it did. */
+    /** Reports an entry that belongs in a mapping that ends just before it. Returns whether it reported an error. */
     private boolean checkUnderIndented(NodeTuple entry, Level here, List<Level> inner) {
         // A key without a value fits almost anywhere, so try only the nearest mapping for it.
         for (Level owner : ShapeMatch.isEmpty(entry.getValueNode()) ? nearest(inner) : inner) {
             boolean fits = match.belongs(entry, owner.shape()) || match.hasTakenSiblings(entry, owner.shape());
             // Don't suggest a move that would duplicate a key with a plain value.
             if (fits && !(isSingleValue(entry) && owner.has(key(entry)))) {
-                // A map with user-defined names, such as 'set', accepts any key. So report an unknown key, and mention
-                // the indentation only as a possible cause.
+                // A map with user-defined names, such as 'set', accepts any key, so a fit proves little. Report an
+                // unknown key, and mention the indentation only as a possible cause.
                 if (here.shape() instanceof Group group
                         && group.strict()
                         && owner.shape() instanceof MapOf
@@ -170,8 +172,8 @@ public final class IndentationCheck {
      * Reports an entry that belongs in an enclosing mapping. Returns true if it reported an error, and false for a
      * warning or nothing.
      *
-     * @param first whether it is the first entry of its mapping
-     * @param rest the entries after it
+     * @param first whether the entry is the first of its mapping
+     * @param rest the entries that follow in the same mapping
      */
     private boolean checkOverIndented(
             NodeTuple entry, Level here, List<Level> outer, boolean first, List<NodeTuple> rest) {
@@ -207,9 +209,11 @@ public final class IndentationCheck {
     }
 
     /**
-     * Reports an over-indented entry, and returns whether it reported an error. In a map with user-defined names, such
-     * as {@code env}, a key like {@code interval} may be intended. There it is an error only if the map's names are
-     * normally upper case, and it follows one or more names that all are.
+     * Reports an over-indented entry, and returns whether it reported an error.
+     *
+     * <p>In a map with user-defined names, such as {@code env}, a key like {@code interval} may be intended. There the
+     * key is an error only if it clearly stands out: the map's example name is upper case, and so are all preceding
+     * names, of which there is at least one.
      */
     private boolean reportOverIndented(NodeTuple entry, Level here, Level owner, boolean first) {
         if (!(here.shape() instanceof MapOf map && ShapeMatch.hasSingleValues(map) && isSingleValue(entry))) {
@@ -226,7 +230,7 @@ public final class IndentationCheck {
             faults.error(at(entry), misplaced(entry, here, owner), hint);
             return true;
         }
-        // Accept the first entry of a map that allows lower-case names without a warning.
+        // Warn, except for the first entry of a map that allows lower-case names.
         if (capitals || !first) {
             faults.warning(
                     at(entry), "check the indentation: " + quoted(entry) + " may belong in " + owner.called(), hint);

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the line whose indentation causes a syntax error. The YAML parser stops at the first line that contradicts an
- * earlier one, although that line is often the correct one. This class reindents each suspect in turn and reports the
- * change that fixes the file.
+ * earlier one, although the earlier line is often the wrong one. This class reindents each suspect line in turn, and
+ * reports the shift that fixes the file. It does not change the file.
  */
 public final class IndentationRepair {
 
@@ -36,8 +36,8 @@ public final class IndentationRepair {
     private final Group keys;
 
     /**
-     * Shifts the lines from {@code from} to {@code to} (exclusive), so that the first is indented by {@code indent}
-     * spaces.
+     * A shift of the lines from {@code from} to {@code to} (zero-based, end exclusive). Afterwards, the first of them
+     * is indented by {@code indent} spaces.
      */
     private record Move(int from, int to, int indent) {}
 
@@ -104,10 +104,12 @@ public final class IndentationRepair {
                 following = line;
             }
         }
+        // Try the indentation of each suspect, and one or two levels deeper.
         TreeSet<Integer> indents = new TreeSet<>();
         suspects.forEach(line -> indents.addAll(List.of(indent(line), indent(line) + 2, indent(line) + 4)));
         List<Move> moves = new ArrayList<>();
         for (int line : suspects) {
+            // Shift either the line alone, or the line with its whole block.
             for (int to : new TreeSet<>(List.of(line + 1, endOfBlock(line)))) {
                 indents.stream()
                         .filter(indent -> indent != indent(line))
@@ -117,6 +119,7 @@ public final class IndentationRepair {
         return moves;
     }
 
+    /** Returns the index after the last line that is nested below the given line. */
     private int endOfBlock(int first) {
         int end = first + 1;
         for (int line = end; line < lines.length; line++) {

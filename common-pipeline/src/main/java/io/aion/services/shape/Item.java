@@ -13,7 +13,8 @@ public sealed interface Item {
     FilePosition at();
 
     /**
-     * A {@link String}, {@link Long} or {@link Boolean}. A number from a {@link Shape.Scalar} is a {@code BigDecimal}.
+     * A scalar: a {@link String}, {@link Long} or {@link Boolean}. For a {@link Shape.Scalar}, the value may also be a
+     * {@code BigDecimal} or {@code NullSetting.NULL}.
      */
     record Leaf(Object value, FilePosition at) implements Item {}
 

@@ -10,7 +10,8 @@ import java.util.List;
  * @param defaultText a description of its default
  * @param meaning a one-sentence description
  * @param required whether it must be present
- * @param alsoCalled its names in other tools, which are used for suggestions but never accepted
+ * @param alsoCalled other names that users may try, such as those of other tools. AION does not accept them, but
+ *     suggests this key instead
  */
 public record Key(
         String name, Shape shape, String defaultText, String meaning, boolean required, List<String> alsoCalled) {

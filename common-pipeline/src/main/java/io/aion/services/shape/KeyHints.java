@@ -3,7 +3,10 @@ package io.aion.services.shape;
 import io.aion.services.shape.Shape.Group;
 import java.util.Optional;
 
-/** Provides hints about unknown keys for one kind of file. */
+/**
+ * Provides hints about unknown keys for one kind of file. The {@link Group} parameter defines the mapping in which the
+ * key was found.
+ */
 public interface KeyHints {
 
     /** Provides no hints. */

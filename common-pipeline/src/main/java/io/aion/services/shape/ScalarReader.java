@@ -21,7 +21,10 @@ import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Parses and validates scalar values. Messages never show a value that may be a secret. */
+/**
+ * Parses and validates scalar values. Each method reports an invalid value and returns empty. Its {@code label} is the
+ * value's key, for messages. Messages never show a value that may be a secret.
+ */
 public final class ScalarReader {
 
     private final Faults faults;

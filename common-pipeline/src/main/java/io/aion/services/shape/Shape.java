@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The type of a value in a configuration file. The parser, its suggestions, the JSON Schema and the reference are
- * derived from it.
+ * The type of a value in a configuration file. The parser, its suggestions, the JSON Schema and the reference
+ * documentation are derived from these types.
  */
 public sealed interface Shape {
 
@@ -67,7 +67,7 @@ public sealed interface Shape {
         }
     }
 
-    /** A list. */
+    /** A list. Messages show {@code example} as a sample of valid YAML. */
     record ListOf(Shape item, int max, String example) implements Shape {
         @Override
         public String describe() {
@@ -101,7 +101,8 @@ public sealed interface Shape {
      *
      * @param title its name in messages, such as "a port"
      * @param strict whether an unknown key is an error, because ignoring it would be harmful
-     * @param others a key whose name is a regular expression for further allowed keys, or {@code null}
+     * @param others the definition of further allowed keys, or {@code null}. Its name is a regular expression that
+     *     those keys must match
      */
     record Group(
             String title,
@@ -126,8 +127,8 @@ public sealed interface Shape {
         }
 
         /**
-         * Returns a copy that also accepts all keys that match the name of {@code pattern}, which is a regular
-         * expression.
+         * Returns a copy that accepts further keys. The name of {@code pattern} is a regular expression that those keys
+         * must match.
          */
         public Group withOthers(Key pattern) {
             return new Group(title, keys, strict, hints, pattern);

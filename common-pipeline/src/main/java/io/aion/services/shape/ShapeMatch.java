@@ -29,7 +29,9 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 public final class ShapeMatch {
 
-    /** Keys of Compose and Kubernetes whose values can look like a microservice. */
+    /**
+     * Keys of Compose and Kubernetes. Their values can look like a microservice, but they are never taken for its name.
+     */
     private static final Set<String> FOREIGN_KEYS = Set.of(
             "annotations",
             "build",
@@ -115,7 +117,8 @@ public final class ShapeMatch {
     }
 
     /**
-     * Returns whether a key without a value was outdented from the map, so that its former siblings became its value.
+     * Returns whether the entry could be a name in the map that has no value and is indented too little. YAML then
+     * reads the following entries of the map as the value of that name.
      */
     public boolean hasTakenSiblings(NodeTuple entry, Shape mapping) {
         return mapping instanceof MapOf
@@ -147,8 +150,8 @@ public final class ShapeMatch {
     }
 
     /**
-     * Returns whether the first key, or at least half of the keys, belong to the group. Not all have to, because an
-     * outdented block absorbs the unrelated entries after it.
+     * Returns whether the first key, or at least half of the keys, belong to the group. Some keys may be foreign,
+     * because an under-indented block absorbs the unrelated entries after it.
      */
     private boolean hasKeysOf(Node mapping, Group group) {
         List<NodeTuple> entries = YamlNodes.tuples(mapping);
@@ -163,8 +166,8 @@ public final class ShapeMatch {
     }
 
     /**
-     * Returns whether a key is a typo or another tool's name for a known key, which {@link UnknownKey} reports.
-     * Upper-case keys such as {@code PATH} are variables.
+     * Returns whether a key is a typo or a synonym of a known key, which {@link UnknownKey} reports. An upper-case key
+     * such as {@code PATH} never matches, because it is probably an environment variable.
      */
     private static boolean resembles(String key, Key known) {
         return !isUpperCase(key)

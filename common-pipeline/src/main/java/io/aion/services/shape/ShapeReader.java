@@ -38,7 +38,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  * are reported to {@link Faults} and omitted, so that one pass finds all errors.
  *
  * <p>There are two shapes for mappings. A {@code MapOf} has names that the user chooses, and a {@code Group} has
- * predefined keys. In a strict group, every unknown key is an error. Both record their invalid entries as {@code bad}.
+ * predefined keys. In a strict group, every unknown key is an error. Both record the keys of their invalid entries.
  */
 public final class ShapeReader {
 
@@ -184,7 +184,7 @@ public final class ShapeReader {
         Map<String, FilePosition> empty = new LinkedHashMap<>();
         List<Entry> all = node instanceof MappingNode mapping ? entries.of(mapping) : List.of();
         for (Entry entry : all) {
-            // The name of the key 'others' is a regular expression for further allowed keys.
+            // Look for a key with this exact name, and then try the group's regular expression for further keys.
             Optional<Key> key = group.keys().stream()
                     .filter(k -> k.name().equals(entry.key()))
                     .findFirst()
@@ -241,6 +241,7 @@ public final class ShapeReader {
         return ForeignSyntax.find(text).map(ForeignSyntax::hint).orElse(fallback);
     }
 
+    /** Shortens a text for a message. A text of more than 80 characters is cut to its first 40. */
     public static String truncate(String text) {
         return text.length() <= 80 ? text : text.substring(0, text.offsetByCodePoints(0, 40)) + "...";
     }

@@ -11,7 +11,7 @@ import io.aion.services.yaml.Lookalikes;
  */
 public final class TextRules {
 
-    /** Host names have at most 63 characters, and that of a pod is {@code <service>-<NNN>}. */
+    /** The hostname of a pod is {@code <service>-<NNN>}, and may have at most 63 characters. */
     static final int SERVICE_NAME_MAX = 59;
 
     /** The characters that are safe in queue names, file names and URLs. */
@@ -25,12 +25,13 @@ public final class TextRules {
             .withReason(TextRules::badWord);
     public static final TextRule DEVICE_NAME =
             TextRule.of(WORD, 128, "a name " + WORD_FORMAT, "device-002").withReason(TextRules::badWord);
+    /** The name of anything else, such as a port, a page or a topic. */
     public static final TextRule OTHER_NAME =
             TextRule.of(WORD, 63, "a name " + WORD_FORMAT, "http").withReason(TextRules::badWord);
 
     /**
-     * A routing key has at most 255 bytes. {@code NameChecks} checks the exact length with the instance number and
-     * escapes.
+     * A connection key, which becomes part of a RabbitMQ routing key of at most 255 bytes. {@code NameChecks} checks
+     * the exact length, including the instance number and escapes.
      */
     public static final TextRule CONNECTION_KEY =
             TextRule.of("[^\\s\\u0000-\\u001F\\u007F]+", 200, "a connection key: a word without spaces", "default");
@@ -97,6 +98,7 @@ public final class TextRules {
             "the name of a worker or node, with '*' for a group of workers",
             "press-1");
 
+    /** The name in a {@code ${value:name}} placeholder. */
     public static final TextRule VALUE_NAME =
             TextRule.of(WORD, 63, "a name " + WORD_FORMAT, "plc").withReason(TextRules::badWord);
 
@@ -121,6 +123,7 @@ public final class TextRules {
         }
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
             int c = text.codePointAt(i);
+            // Only ASCII letters and digits are allowed.
             if (c > 126 || !(Character.isLetterOrDigit(c) || c == '.' || c == '_' || c == '-')) {
                 return "has the character " + Lookalikes.describe(c) + "; a name is " + WORD_FORMAT;
             }

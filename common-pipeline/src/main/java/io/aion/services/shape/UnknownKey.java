@@ -19,7 +19,7 @@ import org.yaml.snakeyaml.nodes.Node;
  *
  * <p>It is an error if the key looks like a typo of a known key that is missing, since ignoring a misspelled
  * {@code nextService} would silently lose kanban. It is also an error if {@link KeyHints} recognizes the key as a
- * feature that AION does not have.
+ * feature that AION does not have. In a strict group, every unknown key is an error.
  */
 public final class UnknownKey {
 
@@ -72,7 +72,7 @@ public final class UnknownKey {
         faults.warning(entry.at(), withoutEffect(name, group), hint);
     }
 
-    /** Reports an unknown key as an error. For a strict group, in which ignoring any key would be harmful. */
+    /** Reports an unknown key as an error. Use this for a strict group, in which ignoring any key would be harmful. */
     static void reportStrict(Entry entry, Group group, Faults faults) {
         List<String> names = group.keys().stream().map(Key::name).toList();
         Optional<String> intended = byAlias(entry, group).or(() -> Spelling.nearest(entry.key(), names));
@@ -84,7 +84,7 @@ public final class UnknownKey {
                         intended.map(ScalarReader::didYouMean).orElse("there are " + String.join(", ", names))));
     }
 
-    /** Returns the known key for which other tools use this name. */
+    /** Returns the known key of which the entry's key is a synonym, such as {@code scale} for {@code replicas}. */
     private static Optional<String> byAlias(Entry entry, Group group) {
         return group.keys().stream()
                 .filter(key -> key.alsoCalled().stream().anyMatch(entry.key()::equalsIgnoreCase))

@@ -23,7 +23,10 @@ import org.yaml.snakeyaml.nodes.Tag;
 final class ValueWarnings {
 
     private static final String QUOTE_HINT = "put quotes around the value if it belongs to it";
-    /** Matches one word directly after '#', as in a colour. A real comment has a space there or several words. */
+    /**
+     * Matches a '#' followed directly by a single word, as in the color {@code #ff0000}. A real comment has a space
+     * after the '#', or several words.
+     */
     private static final Pattern HASH_WORD = Pattern.compile("\\s+#\\S+\\s*");
 
     private final YamlDocument document;
@@ -40,7 +43,6 @@ final class ValueWarnings {
         }
         FilePosition at = NodeFacts.at(value);
         boolean empty = value.getTag().equals(Tag.NULL) && value.getValue().isEmpty();
-        // lonely() holds the values with an anchor that no alias uses.
         if (document.lonely().contains(value)) {
             String anchor = ShapeReader.truncate(Secrets.mask(entry.key(), value.getAnchor()));
             faults.warning(

@@ -7,7 +7,10 @@ import io.aion.services.shape.Item.Leaf;
 import java.util.List;
 import java.util.Optional;
 
-/** Typed accessors for the values that {@link YamlForm} has validated. */
+/**
+ * Typed accessors for the parsed values of a YAML mapping. The values have been validated against their {@link Shape},
+ * so the caller must use the accessor for the key's type.
+ */
 public final class Values {
 
     private Values() {}

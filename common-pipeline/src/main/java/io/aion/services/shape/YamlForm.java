@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Parses AION's other configuration files in the same way as {@code services.yml}, reporting all faults at once with
- * their lines and hints.
+ * Parses AION's configuration files other than {@code services.yml}, in the same way as that file. It reports all
+ * faults (errors and warnings) at once, with their lines and hints.
  */
 public final class YamlForm {
 
@@ -52,7 +52,7 @@ public final class YamlForm {
                     : new ShapeReader(document.get(), faults)
                             .read(document.get().root(), keys, "the file")
                             .map(Fields.class::cast);
-            // Skip the checks, which would report misplaced entries as missing.
+            // After an indentation error, skip the checks, which would report the misplaced entries as missing.
             fields.filter(read -> !misplaced).ifPresent(read -> checks.accept(read, faults));
         } catch (InvalidYamlException e) {
             faults.error(e.at(), String.valueOf(e.getMessage()), e.hint());

@@ -1,6 +1,6 @@
 /**
- * Validates YAML nodes against declared shapes. It is independent of specific keys, so AION's other configuration files
- * use it too.
+ * Validates YAML nodes against their shapes (declared types). The package knows no specific keys, so it serves both
+ * services.yml and AION's other configuration files.
  */
 @NullMarked
 package io.aion.services.shape;

@@ -33,8 +33,8 @@ final class DeviceLinks {
     private final Node root;
     private final Placement placement;
     /**
-     * Maps each device to its peers, the devices that it exchanges kanban with. Each peer maps to the device's
-     * microservices to which that peer sends.
+     * Maps each device to its peers, the devices that it exchanges kanban with. {@code links.get(a).get(b)} holds the
+     * microservices on device {@code a} that receive kanban from device {@code b}.
      */
     private final Map<String, Map<String, Set<String>>> links = new HashMap<>();
 
@@ -70,8 +70,8 @@ final class DeviceLinks {
     }
 
     /**
-     * Returns the devices to which a target leads: its explicit {@code device}, else the sender's own if the service
-     * runs there, else all that run it.
+     * Returns the devices to which a target leads. An explicit {@code device} wins. Otherwise the kanban stays on the
+     * sender's device if the target runs there, and else goes to every device that runs the target.
      */
     private List<String> receivers(Node next, String from, Faults faults) {
         String name = YamlNodes.textAt(next, "name");
@@ -115,8 +115,8 @@ final class DeviceLinks {
     }
 
     /**
-     * Requires the receiver's address. With aion-core at either end, only the sender connects, and aion-core drops what
-     * it can't send.
+     * Reports a receiver without an address, on a link where one device runs aion-core. On such a link only the sender
+     * connects. This is an error if the sender runs aion-core, which drops the kanban that it can't send.
      */
     private void requireAddress(String from, String to, FilePosition at, Faults faults) {
         String receiver = to.equals(MASTER) ? placement.masterName() : to;
@@ -139,8 +139,8 @@ final class DeviceLinks {
     }
 
     /**
-     * Returns the {@code devices} of the master's part: those of the file and the workers that it exchanges kanban
-     * with.
+     * Returns the {@code devices} section of the master's part. It lists the file's other devices, and the workers that
+     * the master exchanges kanban with.
      */
     Node devicesOfMaster() {
         Node devices = YamlNodes.mapEntries(
@@ -186,8 +186,8 @@ final class DeviceLinks {
     }
 
     /**
-     * Returns the sender's entry for the receiver's {@code devices}, with the microservices that the sender sends to
-     * added to {@code allow}.
+     * Returns the entry that describes the sender in the receiver's {@code devices}. The receiver's microservices to
+     * which the sender sends are added to {@code allow}.
      */
     private Node withAllowed(Node entry, String receiver, String sender) {
         Set<String> services = linksOf(receiver).getOrDefault(sender, Set.of());
@@ -200,6 +200,7 @@ final class DeviceLinks {
         return YamlNodes.with(entry, "allow", YamlNodes.list(root, all));
     }
 
+    /** Returns a device's entry, reduced to the keys that a worker may see. */
     private Node sharedEntry(String device) {
         return YamlNodes.mapEntries(
                 YamlNodes.find(root, DEVICES, device).orElse(YamlNodes.emptyMapping(root)),
@@ -216,8 +217,8 @@ final class DeviceLinks {
     }
 
     /**
-     * Returns the name by which one device knows another. A worker may know the master by its name at the time of
-     * joining.
+     * Returns the name by which one device knows another. A worker may still know the master by the name that the
+     * master had when the worker joined.
      */
     private String nameOn(String device, String other) {
         return other.equals(MASTER) && placement.workers().get(device) instanceof Worker worker

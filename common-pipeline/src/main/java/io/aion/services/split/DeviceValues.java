@@ -127,6 +127,7 @@ public final class DeviceValues {
         return Optional.of(value);
     }
 
+    /** Reports a reference that can't be resolved, records its position, and returns the scalar unchanged. */
     private ScalarNode unfilled(ScalarNode scalar, String message, String hint) {
         unfilled.add(NodeFacts.at(scalar));
         faults.error(NodeFacts.at(scalar), message, hint);

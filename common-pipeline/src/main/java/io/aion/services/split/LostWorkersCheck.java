@@ -12,19 +12,19 @@ import java.util.Map;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Finds a typo in {@code targetNode} that would stop a microservice on all its workers. A roll-out can't detect that,
- * because a removed microservice reports no failures.
+ * Finds a typo in {@code targetNode} that would stop a microservice on all its workers (the managed devices that run
+ * it). A staged roll-out can't detect that typo, because a removed microservice reports no failures.
  */
 public final class LostWorkersCheck {
 
     private LostWorkersCheck() {}
 
     /**
-     * Returns an error for each microservice on workers whose new {@code targetNode} is an empty group or a near miss
-     * of a worker's name.
+     * Returns an error for each microservice that would lose all its workers. Its new {@code targetNode} is then either
+     * a pattern that matches no worker, or a likely misspelling of a worker that runs it now.
      *
      * @param content the new file in UTF-8
-     * @param running each worker's part of the current file
+     * @param running the file that each worker runs now, by the worker's name
      */
     public static List<Fault> errors(
             byte[] content, String fileName, Collection<Worker> workers, Map<String, DevicePart> running) {

@@ -31,7 +31,7 @@ public record OfflineFile(SplitFile split, SortedSet<String> nodes, SortedSet<St
      *
      * @param content the file in UTF-8
      * @param fileName the name to use in messages
-     * @param known additional worker names that groups may match
+     * @param known additional worker names that a pattern such as {@code press-*} may match
      */
     public static OfflineFile read(byte[] content, String fileName, Set<String> known) {
         return read(
@@ -60,6 +60,7 @@ public record OfflineFile(SplitFile split, SortedSet<String> nodes, SortedSet<St
                 DeviceValues.SECRET.matcher(scalar.getValue()).results().forEach(found -> secrets.add(found.group(1)));
                 return scalar;
             });
+            // The address is a dummy, because no connection is made.
             Worker.MasterAddress master =
                     new Worker.MasterAddress(ownName.isEmpty() ? "master" : ownName, "localhost", 1);
             Set<String> devices = new TreeSet<>(known);

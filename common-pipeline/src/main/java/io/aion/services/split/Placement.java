@@ -28,7 +28,7 @@ import org.yaml.snakeyaml.nodes.Node;
  */
 public final class Placement {
 
-    /** The name that represents the master in lists of devices. */
+    /** The empty name, which represents the master in lists of devices. */
     static final String MASTER = "";
 
     static final String TARGET_NODE = "targetNode";
@@ -49,8 +49,8 @@ public final class Placement {
         masterName = YamlNodes.textAt(root, "deviceName");
         services = YamlNodes.find(root, "microservices").map(YamlNodes::entries).orElse(Map.of());
         known.stream().filter(worker -> !worker.removed()).forEach(worker -> workers.put(worker.name(), worker));
-        // Keep a removed worker that the file still names. Otherwise its name would mean a cluster node and its kanban
-        // would be lost.
+        // Keep a removed worker that the file still names. Otherwise its name would mean a cluster node, and the kanban
+        // for that worker would be lost.
         for (String target : targets()) {
             if (matching(target, workers.values()).isEmpty()) {
                 matching(target, known).forEach(worker -> workers.put(worker.name(), worker));
@@ -66,7 +66,7 @@ public final class Placement {
         devices.values().forEach(used::addAll);
     }
 
-    /** Returns whether any microservice does not run on the master. */
+    /** Returns whether at least one microservice runs elsewhere than on the master. */
     boolean needsSplit() {
         return devices.values().stream().anyMatch(hosts -> !hosts.contains(MASTER));
     }
@@ -76,7 +76,7 @@ public final class Placement {
         return masterName;
     }
 
-    /** Returns the workers that are relevant for this file, by name. */
+    /** Returns the workers by name. A removed worker is included only if the file still needs it. */
     Map<String, Worker> workers() {
         return workers;
     }
@@ -170,8 +170,8 @@ public final class Placement {
     }
 
     /**
-     * Compiles a group pattern. Each piece matches atomically at its first occurrence, so many wildcards cause no
-     * backtracking.
+     * Compiles a group such as {@code press-*} to a regular expression. Each literal piece between two wildcards
+     * matches atomically at its first occurrence, so many wildcards cause no backtracking.
      */
     static Pattern group(String target) {
         List<String> pieces =

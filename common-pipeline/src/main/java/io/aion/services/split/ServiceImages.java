@@ -20,8 +20,8 @@ import org.yaml.snakeyaml.nodes.Node;
 public final class ServiceImages {
 
     /**
-     * The image of all built-in connectors and of microservices with {@code fromFolder}. {@code scripts/images} builds
-     * it.
+     * The image that runs all built-in connectors, and the microservices with {@code fromFolder}. The script
+     * {@code scripts/images} builds this image.
      */
     public static final String READY_MADE = "aion-ready-made";
 
@@ -64,6 +64,7 @@ public final class ServiceImages {
         return images;
     }
 
+    /** Returns whether the microservice is a rule, which runs inside AION and needs no image. */
     private static boolean isRule(Node service) {
         return YamlNodes.find(service, "readyMade")
                 .filter(node -> YamlNodes.entries(node).keySet().stream()

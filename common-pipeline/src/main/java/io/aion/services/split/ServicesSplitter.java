@@ -62,7 +62,7 @@ public final class ServicesSplitter {
     private final Node root;
     private final Placement placement;
     private final DeviceLinks links;
-    /** The version ID of each folder of program files that workers fetch from the master, from {@link ProgramPins}. */
+    /** The version ID of each program folder that workers fetch from the master, from {@link ProgramPins}. */
     private final Map<String, String> pins;
 
     private final List<Fault> allFaults = new ArrayList<>();
@@ -131,8 +131,8 @@ public final class ServicesSplitter {
     }
 
     /**
-     * Returns whether a file may be for several devices. Only a master, which knows its workers, can validate such a
-     * file.
+     * Returns whether a file is valid YAML that mentions {@code targetNode}, and so may be for several devices. Only a
+     * master, which knows its workers, can validate such a file.
      */
     public static boolean namesNodes(byte[] content) {
         return hasTargetNode(content) && read(content).isPresent();
@@ -156,7 +156,7 @@ public final class ServicesSplitter {
             return SplitFile.invalid(fileFaults.inOrder());
         }
         allFaults.addAll(fileFaults.inOrder());
-        // Build all drafts first, because a part's devices also depend on the edges of other parts.
+        // Build all drafts first, because the section 'devices' of one part also depends on the edges of other parts.
         Map<String, Draft> drafts = new LinkedHashMap<>();
         placement.workers().keySet().forEach(worker -> drafts.put(worker, draft(worker)));
         Optional<String> ownText = Optional.empty();
@@ -173,7 +173,7 @@ public final class ServicesSplitter {
             allFaults.addAll(parsed.faults());
             own = parsed.file();
         }
-        // Decided before the workers' parts are built: an error in one of those invalidates only that part.
+        // Decide this before the workers' parts are built. An error in a worker's part invalidates only that part.
         boolean invalid = allFaults.stream().anyMatch(ServicesSplitter::isError);
         Map<String, DevicePart> parts = new LinkedHashMap<>();
         drafts.forEach((name, draft) -> {

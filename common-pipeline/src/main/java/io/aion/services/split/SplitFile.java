@@ -32,8 +32,8 @@ public record SplitFile(
     }
 
     /**
-     * Returns a copy whose master part remembers how microservices were renamed up to the previous file, so that
-     * returning to a former name counts as a rename.
+     * Returns a copy whose master part also knows the renames of the previous file. A return to a former name then
+     * counts as a rename.
      */
     public SplitFile following(ServicesFile before) {
         return new SplitFile(own.map(file -> file.following(before)), ownText, workers, faults);

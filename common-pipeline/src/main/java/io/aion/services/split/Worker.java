@@ -6,13 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A device that receives its {@code services.yml} from this master.
+ * A device that receives its {@code services.yml} from this device, its master.
  *
  * @param name the name by which the master knows it
- * @param publicKey the key by which other workers authenticate it; empty if it runs aion-core
+ * @param publicKey the key by which other workers authenticate it; empty if it runs aion-core, the original AION
  * @param master how it reaches the master
  * @param secrets the names of the files in its {@code AION_HOME/secrets} at its last report
- * @param removed whether the master no longer trusts it; it is then considered only while the file still needs it
+ * @param removed whether the master no longer trusts it; such a worker keeps its part of the file only while the file
+ *     still names it
  */
 public record Worker(String name, String publicKey, MasterAddress master, Set<String> secrets, boolean removed) {
 
@@ -29,7 +30,7 @@ public record Worker(String name, String publicKey, MasterAddress master, Set<St
      */
     public record MasterAddress(String name, String host, int port) {
 
-        /** Returns whether the address would be valid in {@code devices}. */
+        /** Returns whether the address would be valid in the section {@code devices} of services.yml. */
         public boolean isValid() {
             return name != null
                     && host != null

@@ -38,6 +38,9 @@ final class Aliases {
         return aliases.unusedAnchors;
     }
 
+    /**
+     * Returns the number of values that a node expands to. A node that is visited again was reached through an alias.
+     */
     private long count(Node node, int depth) {
         Long known = counts.get(node);
         if (known != null) {

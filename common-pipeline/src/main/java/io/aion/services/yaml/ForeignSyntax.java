@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * Non-YAML syntax in a file, such as a {@code //} comment, a Markdown fence or a lookalike character.
  *
- * @param index its character position
+ * @param index its index in the examined text
  * @param what a description of it
  * @param remedy what to do
  * @param mended the text with all such syntax corrected
@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 public record ForeignSyntax(int index, String what, String remedy, String mended) {
 
     private static final String COMMENT_HINT = "a comment begins with '#'";
-    /** Requires surrounding spaces, so that {@code http://} does not match. */
+    /**
+     * Matches the start of a C-style comment. It requires surrounding spaces, so that {@code http://} does not match.
+     */
     private static final Pattern COMMENT = Pattern.compile("(?<!\\S)(//|/\\*)(?!\\S)");
 
     private static final Pattern COMMENT_LINE = Pattern.compile("^\\s*(//|/\\*|<!--|--(?!\\S)|;)");
@@ -55,6 +57,7 @@ public record ForeignSyntax(int index, String what, String remedy, String mended
         }
         int character = text.codePointAt(first);
         String ascii = Lookalikes.asciiFor(character).orElseThrow();
+        // The replacement is empty for an invisible character, and blank for an unusual space.
         String remedy =
                 ascii.isEmpty() ? "remove it" : ascii.isBlank() ? "write a plain space" : "write '" + ascii + "'";
         return Optional.of(

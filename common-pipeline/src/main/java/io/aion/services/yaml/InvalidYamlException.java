@@ -9,6 +9,7 @@ public final class InvalidYamlException extends RuntimeException {
     private final String hint;
 
     public InvalidYamlException(FilePosition at, String message, String hint) {
+        // Without a stack trace, because the error is in the user's file.
         super(message, null, false, false);
         this.at = at;
         this.hint = hint;

@@ -27,6 +27,7 @@ public final class LimitedParser implements Parser {
         this.parser = parser;
     }
 
+    /** Converts SnakeYAML's zero-based mark to a one-based position. */
     public static FilePosition at(Mark mark) {
         return new FilePosition(mark.getLine() + 1, mark.getColumn() + 1);
     }
@@ -72,7 +73,7 @@ public final class LimitedParser implements Parser {
 
     private static void refuseTag(@org.jspecify.annotations.Nullable String tag, FilePosition at) {
         if (tag != null && tag.startsWith("!")) {
-            // Don't show the tag. It is most likely a value, which may be a secret.
+            // Don't show the tag. It is most likely an unquoted value that starts with '!', and may be a secret.
             throw new InvalidYamlException(
                     at,
                     "a word after '!' is a tag, which is not supported",

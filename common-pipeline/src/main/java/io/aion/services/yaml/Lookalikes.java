@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 public final class Lookalikes {
 
     private static final int FULL_WIDTH_SPACE = 0x3000;
+    /** The full-width forms of printable ASCII. Subtracting the offset gives the ASCII character. */
     private static final int FULL_WIDTH_FIRST = 0xFF01;
     private static final int FULL_WIDTH_LAST = 0xFF5E;
     private static final int FULL_WIDTH_OFFSET = 0xFEE0;
@@ -43,7 +44,8 @@ public final class Lookalikes {
         }
         return switch (Character.getType(character)) {
             case Character.SPACE_SEPARATOR -> Optional.of(" ");
-            // Emoji and some scripts need joiners.
+            // Invisible characters stand for nothing, except the two zero-width joiners, which emoji and some scripts
+            // need.
             case Character.FORMAT -> character == 0x200C || character == 0x200D ? Optional.empty() : Optional.of("");
             default ->
                 OTHERS.entrySet().stream()

@@ -25,6 +25,7 @@ public final class MappingEntries {
         this.faults = faults;
     }
 
+    /** Returns the mapping's own entries in order, followed by the merged ones. The first of duplicate keys wins. */
     public List<Entry> of(MappingNode mapping) {
         Map<String, Entry> entries = new LinkedHashMap<>();
         List<Node> merges = new ArrayList<>();

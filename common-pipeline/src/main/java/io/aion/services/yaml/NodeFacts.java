@@ -7,12 +7,12 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Describes YAML nodes for messages. */
+/** Helpers for the kind, position and emptiness of a YAML node. */
 public final class NodeFacts {
 
     private NodeFacts() {}
 
-    /** Describes the kind of a node. */
+    /** Describes the kind of a node for a message, such as "a list". */
     public static String kind(Node node) {
         return switch (node) {
             case MappingNode mapping -> "a mapping";

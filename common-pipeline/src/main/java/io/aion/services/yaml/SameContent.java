@@ -51,7 +51,7 @@ final class SameContent {
         for (NodeTuple tuple : one) {
             if (!(tuple.getKeyNode() instanceof ScalarNode key)
                     || values.put(key.getValue(), tuple.getValueNode()) != null) {
-                return false; // the mapping itself is invalid
+                return false; // a key that is not a scalar, or a duplicate key
             }
         }
         return other.stream()

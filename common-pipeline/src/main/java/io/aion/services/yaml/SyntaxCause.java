@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Finds the {@link ForeignSyntax} that causes a syntax error. The parser often fails lines later with an unrelated
- * message, so a candidate is confirmed if correcting it removes the error or moves it to a later line.
+ * Finds the non-YAML syntax ({@link ForeignSyntax}) that causes a syntax error. The parser often fails lines later,
+ * with an unrelated message. So this class corrects each candidate in turn, going upwards from the error. The cause is
+ * the candidate whose correction removes the error or moves it to a later line.
  */
 final class SyntaxCause {
 

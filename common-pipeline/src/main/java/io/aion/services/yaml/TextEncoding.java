@@ -58,6 +58,7 @@ public final class TextEncoding {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
+    /** Reads two bytes as a big-endian UTF-16 code unit. */
     private static int unit(byte[] content, int at) {
         return (content[at] & 0xFF) << 8 | (content[at + 1] & 0xFF);
     }
@@ -73,6 +74,7 @@ public final class TextEncoding {
         for (int i = from; i < content.length; i += 2) {
             zeros += content[i] == 0 ? 1 : 0;
         }
+        // There are length / 2 units, so a quarter of them is length / 8.
         return zeros * 8L >= content.length;
     }
 }

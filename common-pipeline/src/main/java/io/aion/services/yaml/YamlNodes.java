@@ -39,6 +39,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /**
  * Queries YAML nodes and creates modified copies. A copy keeps the original's position, so faults point into the user's
  * file. A node of an unexpected kind is treated as empty, and {@code ShapeReader} reports it later.
+ *
+ * <p>A method that creates a node takes an {@code origin}, whose position the new node gets.
  */
 public final class YamlNodes {
 
@@ -67,7 +69,7 @@ public final class YamlNodes {
         };
     }
 
-    /** Returns the {@linkplain #merged merged} root of a file, or empty if the file is empty or not valid YAML. */
+    /** Returns the root of a file with its merges resolved, or empty if the file is empty or not valid YAML. */
     public static Optional<Node> root(byte[] content) {
         try {
             return YamlReader.read(content).map(document -> merged(document.root(), new Faults("")));
@@ -104,7 +106,10 @@ public final class YamlNodes {
         return node instanceof SequenceNode list ? list.getValue() : List.of();
     }
 
-    /** Returns a copy of a mapping with the key set. An existing key keeps its position. */
+    /**
+     * Returns a copy of a mapping with the key set. An existing key keeps its position. A null node counts as an empty
+     * mapping, and any other node is returned unchanged.
+     */
     public static Node with(Node mapping, String key, Node value) {
         if (!(mapping instanceof MappingNode) && !NodeFacts.isNull(mapping)) {
             return mapping;
@@ -174,6 +179,7 @@ public final class YamlNodes {
         Emitter emitter = new Emitter(out, options);
         try {
             emitter.emit(new StreamStartEvent(null, null));
+            // In these events, null stands for an absent source position, anchor, tag or YAML version.
             emitter.emit(new DocumentStartEvent(null, null, false, null, null));
             emit(root, emitter);
             emitter.emit(new DocumentEndEvent(null, null, false));

@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /** Parses bytes to a graph of YAML nodes with positions. It never instantiates a type that the file names. */
 public final class YamlReader {
 
-    /** The likely cause for each of SnakeYAML's messages. The first match wins. */
+    /** Maps a fragment of a SnakeYAML message to a hint about the likely cause. The first match wins. */
     private static final Map<String, String> HINTS = OrderedMaps.of(
             "\\t(TAB)", "indent with spaces, never with tabs",
             "cannot start any token", "put quotes around the value",
@@ -87,6 +87,7 @@ public final class YamlReader {
 
     /** Converts an exception without using its full message, which quotes the file and could reveal a password. */
     private static InvalidYamlException translate(MarkedYAMLException e) {
+        // Prefer the position of the problem, and then that of the construct that was being parsed.
         FilePosition at = e.getProblemMark() != null
                 ? LimitedParser.at(e.getProblemMark())
                 : e.getContextMark() != null ? LimitedParser.at(e.getContextMark()) : FilePosition.START;
@@ -95,6 +96,8 @@ public final class YamlReader {
         return new InvalidYamlException(
                 at,
                 "not YAML: "
+                        // Remove SnakeYAML's own advice about tabs, and the name of an undefined alias, which may be a
+                        // secret.
                         + problem.replaceAll("\\. \\(Do not use.*", "")
                                 .replaceAll("(undefined alias) .*", "$1")
                                 .replaceAll("\\s+", " ")

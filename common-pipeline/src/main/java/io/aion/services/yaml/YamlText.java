@@ -11,7 +11,10 @@ import org.yaml.snakeyaml.reader.StreamReader;
 /** Decodes a YAML file, checking its size and rejecting characters that YAML does not allow. */
 public final class YamlText {
 
-    /** The size limit of a ConfigMap. A file with 1,000 microservices uses about a third of it. */
+    /**
+     * The size limit of a Kubernetes ConfigMap, which may hold the file. A file with 1,000 microservices uses about a
+     * third of it.
+     */
     public static final int MAX_BYTES = 1 << 20;
 
     private static final Pattern LINE_END = Pattern.compile("\\r\\n|[\\n\\r\\x{85}\\x{2028}\\x{2029}]");
@@ -23,6 +26,12 @@ public final class YamlText {
         return LINE_END.split(text, -1);
     }
 
+    /**
+     * Decodes a UTF-8 or UTF-16 file, and removes its byte order mark.
+     *
+     * @throws InvalidYamlException if the file is too large, is not valid text, or has a character that YAML does not
+     *     allow
+     */
     public static String decode(byte[] file) {
         byte[] content = file.length > MAX_BYTES ? file : TextEncoding.toUtf8(file);
         if (content.length > MAX_BYTES) {
@@ -31,6 +40,7 @@ public final class YamlText {
                     "the file has " + content.length + " bytes; at most " + MAX_BYTES + " are allowed",
                     "it must fit into a ConfigMap");
         }
+        // toUtf8 leaves UTF-16 unchanged only if it cannot be decoded.
         if (!TextEncoding.detect(content).equals(StandardCharsets.UTF_8)) {
             throw new InvalidYamlException(
                     FilePosition.START, "the file is UTF-16, and damaged", "save it again, as UTF-8");
@@ -70,6 +80,7 @@ public final class YamlText {
         int lineStart = 0;
         for (int i = 0; i < index; i++) {
             char c = text.charAt(i);
+            // Count CR LF as one line break.
             if (c == '\n' || (c == '\r' && text.charAt(Math.min(i + 1, text.length() - 1)) != '\n')) {
                 line++;
                 lineStart = i + 1;
