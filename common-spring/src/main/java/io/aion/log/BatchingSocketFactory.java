@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import javax.net.SocketFactory;
 
 /**
- * Creates the sockets for reading the kanban log from RabbitMQ. They pause before a read, so that messages arrive in
+ * Creates the sockets for reading the kanban log from RabbitMQ. They delay each read, so that messages arrive in
  * batches. Waking two threads per message would cost more than processing it, and would compete with the delivery of
- * kanban to microservices. A caller that waits for a response calls {@link #disableDelay}.
+ * kanban to microservices. A caller that waits for a response from RabbitMQ calls {@link #disableDelay}.
  *
  * <p>The sockets also stop reading while too much data is unprocessed, because a prefetch of 256 large kanban would
  * exceed a service's heap.
@@ -23,7 +23,7 @@ import javax.net.SocketFactory;
 final class BatchingSocketFactory extends SocketFactory {
 
     /**
-     * If fewer bytes are available after a pause, there is little traffic. A second pause follows,
+     * If fewer bytes are available after a delay, there is little traffic. A second delay follows,
      * {@link #QUIET_FACTOR} times as long.
      */
     private static final int FEW_BYTES = 8 << 10;
@@ -31,7 +31,7 @@ final class BatchingSocketFactory extends SocketFactory {
     private static final int QUIET_FACTOR = 4;
 
     /**
-     * If this much was read since the last pause, the prefetch or the TCP window may have been full. The next pause is
+     * If this much was read since the last delay, the prefetch or the TCP window may have been full. The next delay is
      * then short, to let the reader catch up.
      */
     private static final int MANY_BYTES = 24 << 10;
@@ -39,14 +39,15 @@ final class BatchingSocketFactory extends SocketFactory {
     private static final long SHORT_PAUSE_NANOS = 5_000_000;
 
     /**
-     * The unprocessed bytes at which reading stops. With TLS or after {@link #disableDelay}, more may arrive and is
-     * spooled to a file.
+     * The number of unprocessed bytes above which reading stops. More may arrive with TLS, which does not use these
+     * sockets, or after {@link #disableDelay}. {@link LogSubscription} spools the excess to a file.
      */
     static final long MAX_PENDING_BYTES = 1 << 20;
 
     private static final long BACKLOG_POLL_NANOS = 10_000_000;
 
     private final long pauseNanos;
+    /** The number of callers that have disabled the delay and not yet enabled it again. */
     private final AtomicInteger urgentCallers = new AtomicInteger();
     private final AtomicLong pendingBytes = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();

@@ -15,7 +15,10 @@ public final class DirectCopy {
 
     private DirectCopy() {}
 
-    /** Returns the properties for the log copy of a kanban published to a {@link Names#before} exchange. */
+    /**
+     * Returns the properties for the log copy. The exchange is the target's input exchange, as {@link Names#before}
+     * names it.
+     */
     public static AMQP.BasicProperties of(AMQP.BasicProperties properties, String exchange) {
         Map<String, Object> headers =
                 new HashMap<>(properties.getHeaders() == null ? Map.of() : properties.getHeaders());

@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /**
  * A log entry that records that an operator has purged a microservice's queues. Without it, the live status would count
- * the purged kanban as lost. It has the routing key of a progress report, so all other readers skip it.
+ * the purged kanban as lost. The notice has the routing key of a progress report, so that readers other than the live
+ * status skip it.
  */
 public final class EmptiedNotice {
 
@@ -29,13 +30,14 @@ public final class EmptiedNotice {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .type(TYPE)
                 .appId(service)
+                // Mode 2 is persistent.
                 .deliveryMode(2)
                 .headers(Map.of("CC", List.of(Names.LOG), TrailHeaders.SENT, Micros.now(clock)))
                 .build();
         channel.basicPublish("", Names.progressKey(0), properties, new byte[0]);
     }
 
-    /** Returns the microservice if the entry is such a notice. */
+    /** Returns the name of the purged microservice, or empty if the entry is not such a notice. */
     public static Optional<String> read(LogEntry entry) {
         return Names.isProgress(entry.routingKey())
                         && TYPE.equals(entry.properties().getType())

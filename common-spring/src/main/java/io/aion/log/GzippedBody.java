@@ -12,9 +12,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Compresses two kinds of message in the kanban log with gzip: batches of kanban, and receipts, which list kanban that
- * were handled without output. This saves two thirds of their disk space. Code that follows the log receives them
- * uncompressed.
+ * Compresses two kinds of message in the kanban log with gzip: batches of kanban, and receipts. A receipt lists kanban
+ * that were handled without an output. Compression saves two thirds of their disk space. Readers of the log receive
+ * them decompressed.
  */
 public final class GzippedBody {
 

@@ -43,7 +43,8 @@ public final class LogEntry {
     private boolean queuedInBatch;
     private volatile @Nullable Trail trail;
 
-    // Parse results shared between followers. The references are weak, because backlog limits count only the raw bytes.
+    // Parse results that all followers share. The references are weak, because the limit on a follower's backlog counts
+    // only the raw bytes, and not these objects.
     private @Nullable WeakReference<List<Trail>> receipt;
     private @Nullable WeakReference<List<LogEntry>> batch;
 
@@ -52,9 +53,9 @@ public final class LogEntry {
         this.offset = offset;
         this.tag = tag;
         this.properties = properties;
-        // Batches of machine readings have an exchange of their own, with the routing key <service>.<number>. Present
-        // them like any other batch of their sender. FinishedKey parses keys of that shape, but calls the first word
-        // connectionKey.
+        // Batches of machine readings are published to a common exchange, with the routing key <service>.<number>. Give
+        // them the exchange and routing key of any other batch from that sender. FinishedKey parses
+        // <connectionKey>.<number>, so here its connectionKey() is the sender's name.
         FinishedKey sender =
                 exchange.equals(Names.BATCHES) ? FinishedKey.read(routingKey).orElse(null) : null;
         this.exchange = sender == null ? exchange : Names.after(sender.connectionKey());
@@ -97,7 +98,6 @@ public final class LogEntry {
         return changed;
     }
 
-    /** Returns the AMQP delivery tag. */
     public long tag() {
         return tag;
     }
@@ -107,7 +107,7 @@ public final class LogEntry {
         return properties == null ? TrailHeaders.write(trail(), KanbanCodec.JSON) : properties;
     }
 
-    /** Returns the trail, whose ID is {@link #id}. */
+    /** Returns the trail. Its ID is that of {@link #id}, so it has one even if the sender set none. */
     public Trail trail() {
         Trail cached = trail;
         if (cached == null) {
@@ -131,8 +131,9 @@ public final class LogEntry {
     }
 
     /**
-     * Returns the exchange on which the message was published: {@code after.<service>}, or
-     * {@link io.aion.topology.Traced#EXCHANGE}.
+     * Returns the exchange on which the message was published. This is the sender's output exchange
+     * {@code after.<service>}, or {@link io.aion.topology.Traced#EXCHANGE}. A batch of machine readings reports its
+     * sender's output exchange too.
      */
     public String exchange() {
         return exchange;
@@ -153,13 +154,16 @@ public final class LogEntry {
         return to - from;
     }
 
-    /** Returns {@link Trail#sent} without building the trail, whose {@link #id} may require hashing the whole body. */
+    /**
+     * Returns the time of {@link Trail#sent} without building the trail, whose {@link #id} may require hashing the
+     * whole body.
+     */
     public long sent() {
         return properties == null ? trail().sent() : TrailHeaders.sent(properties);
     }
 
     /**
-     * Decodes the body as a kanban, within {@link KanbanLimits#GRPC}.
+     * Decodes the body as a kanban, within the size limits {@link KanbanLimits#GRPC}.
      *
      * @throws BadKanban if the body is invalid
      */
@@ -201,7 +205,7 @@ public final class LogEntry {
     }
 
     /**
-     * Returns the kanban of a batch, in order. For any other message, or a malformed batch, returns just this entry.
+     * Returns all kanban of a batch, in order. For any other message, or a malformed batch, returns just this entry.
      */
     public synchronized List<LogEntry> unpacked() {
         if (properties == null || !Names.isBatch(routingKey)) {

@@ -7,20 +7,24 @@ import java.util.List;
 public interface LogHandler {
 
     /**
-     * Returns where to start reading. Called before each attempt, including after an interruption.
+     * Returns where to start reading. Called before each attempt, including each retry.
      *
-     * @throws IOException if a dependency is unavailable. The call is retried after a pause
+     * @throws IOException if a dependency is unavailable. The call is retried with backoff
      */
     Start start() throws IOException;
 
     /**
      * Called when the log has been opened.
      *
-     * @param missed the entries that RabbitMQ dropped after the stored position; nonzero only for {@link Start.After}
+     * @param missed the number of entries that RabbitMQ dropped after the stored position; nonzero only for
+     *     {@link Start.After}
      */
     default void opened(long missed) {}
 
-    /** Called if the stream was recreated since the position of {@link Start.After}, so that entries may be lost. */
+    /**
+     * Called if the stream was deleted and recreated after the position of {@link Start.After} was stored. Entries may
+     * have been lost.
+     */
     default void recreated() {}
 
     /**

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * Opens subscriptions to the kanban log, a RabbitMQ stream, on its own connection, which it creates on demand. It uses
  * a plain AMQP consumer, because a few hundred small messages a second do not justify the stream protocol.
  *
- * <p>Without TLS, the connection's socket pauses before each read, so that messages arrive in batches and cost less CPU
- * time. This read delay is disabled while a caller waits for a response.
+ * <p>Without TLS, the connection's socket delays each read, so that messages arrive in batches and cost less CPU time.
+ * This read delay is disabled while a caller waits for a response.
  */
 public final class LogReader implements AutoCloseable {
 
@@ -55,7 +55,7 @@ public final class LogReader implements AutoCloseable {
         this.sockets = new BatchingSocketFactory(settings.gather());
         // Automatic recovery stays off, because a recovered consumer would not resume at the stored position.
         this.factory = address.factory();
-        // Deliveries are only queued, which needs no extra thread.
+        // The consumer only puts deliveries into a queue, so it can run on the connection's own thread.
         factory.setSharedExecutor(new DirectExecutor());
         if (!factory.isSSL()) {
             factory.setSocketFactory(sockets);

@@ -51,6 +51,7 @@ public final class LogSubscription implements AutoCloseable {
         this.channel = channel;
         this.settings = settings;
         this.sockets = sockets;
+        // Automatic acknowledgement is off, because a stream requires manual acknowledgements.
         channel.basicConsume(settings.stream(), false, Map.of(OFFSET, offset), new DefaultConsumer(channel) {
             @Override
             public void handleDelivery(
@@ -139,6 +140,7 @@ public final class LogSubscription implements AutoCloseable {
         recreated = true;
     }
 
+    /** Returns the next entry without consuming it, or null on timeout. */
     @Nullable
     LogEntry peek(Duration wait) throws LogUnavailableException, InterruptedException {
         peeked = take(wait);
@@ -180,7 +182,8 @@ public final class LogSubscription implements AutoCloseable {
     }
 
     private void acknowledge(LogEntry entry) throws LogUnavailableException {
-        // Acknowledge every quarter of the prefetch, which keeps messages flowing with few acknowledgements.
+        // Acknowledge all entries so far after each quarter of the prefetch. That keeps messages flowing with few
+        // acknowledgements.
         if (++unacknowledged * 4 < settings.prefetch()) {
             return;
         }
@@ -199,8 +202,8 @@ public final class LogSubscription implements AutoCloseable {
             addPending(-pendingBytes);
             closed = true;
         }
-        // The socket normally pauses before each read to collect messages. Disable that delay, because a slow response
-        // to the close would abort the connection.
+        // The socket normally delays each read to collect messages. Disable that delay, because a slow response to the
+        // close would abort the connection.
         sockets.disableDelay();
         try {
             BrokerConnection.end(channel);

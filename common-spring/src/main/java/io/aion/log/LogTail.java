@@ -19,25 +19,28 @@ import org.jspecify.annotations.Nullable;
 final class LogTail implements LogHandler {
 
     /**
-     * How many entries a follower may be behind when it joins. Its own consumer lags by up to 400 ms, so it can join at
-     * up to 5,000 entries a second.
+     * How many entries a follower may be behind when it joins. The follower's own consumer lags by up to 400 ms, so
+     * joining works at rates of up to 5,000 entries a second.
      */
     static final int RECENT_ENTRIES = 2_048;
 
     private static final long RECENT_BYTES = 2 << 20;
 
     /**
-     * The backlog above which a listener is detached. At 5,000 entries a second, a follower may spend one second on a
-     * batch.
+     * The backlog above which a listener is detached. At 5,000 entries a second, this lets a follower spend one second
+     * on a batch.
      */
     static final int BACKLOG_ENTRIES = 5_000;
-    /** The size limit of a backlog. Listeners share the entries, so it also bounds their total. */
+    /**
+     * The size limit of a backlog. All backlogs refer to the same entry objects, so this also bounds their total
+     * memory.
+     */
     static final long BACKLOG_BYTES = 4 << 20;
 
     private final EntryQueue recent = new EntryQueue();
     private final List<TailListener> listeners = new ArrayList<>();
 
-    /** Entries since a follower last tried to join. */
+    /** The number of entries since a follower last tried to join. */
     private long sinceJoin;
 
     private long bytesSinceJoin;
@@ -118,8 +121,8 @@ final class LogTail implements LogHandler {
         synchronized @Nullable List<LogEntry> next(Duration wait) throws LogUnavailableException, InterruptedException {
             Monitors.await(this, wait, () -> detached || !backlog.entries.isEmpty());
             if (!backlog.entries.isEmpty()) {
-                // Wait for more entries as long as the follower's own consumer would: for its batch delay (linger) or
-                // its socket read delay (gather).
+                // Wait for more entries as long as the follower's own consumer would. That is the longer of its linger
+                // time and its socket read delay.
                 boolean lingersLonger = settings.linger().compareTo(settings.gather()) > 0;
                 Monitors.await(
                         this, lingersLonger ? settings.linger() : settings.gather(), () -> detached || hasFullBatch());

@@ -12,14 +12,15 @@ sealed interface Resume {
     /**
      * RabbitMQ has dropped the stored entry, so reading continues with the oldest remaining one.
      *
-     * @param missing the number of skipped offsets. It can slightly exceed the lost messages, because RabbitMQ uses
-     *     some offsets internally
+     * @param missing the number of skipped offsets. It can slightly exceed the number of lost messages, because
+     *     RabbitMQ uses some offsets internally
      */
     record Trimmed(long missing) implements Resume {}
 
     /** The stream was deleted and recreated, so the position is invalid. */
     record Recreated() implements Resume {}
 
+    /** Compares the stored position with the first entry that RabbitMQ has delivered for it. */
     static Resume classify(Position stored, LogEntry first) {
         if (first.offset() > stored.offset()) {
             return new Trimmed(first.offset() - stored.offset() - 1);

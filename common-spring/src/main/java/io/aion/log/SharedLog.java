@@ -16,19 +16,19 @@ import java.time.Duration;
 public final class SharedLog implements LogReaderFactory, AutoCloseable {
 
     /**
-     * Delays reads by only 5 ms, as the most demanding follower, kanban-replicator, needs. Each follower does its own
-     * batching.
+     * The settings of the shared consumer. Its read delay is only 5 ms, because one follower, kanban-replicator, needs
+     * such a short delay. Each follower does its own batching.
      */
     private static final LogReaderSettings SETTINGS = new LogReaderSettings(
             Names.LOG,
-            128,
-            Duration.ofMillis(5),
-            128,
-            1 << 20,
-            Duration.ZERO,
-            Duration.ofSeconds(20),
-            Duration.ofMillis(100),
-            Duration.ofSeconds(5));
+            128, // prefetch
+            Duration.ofMillis(5), // read delay
+            128, // entries per batch
+            1 << 20, // bytes per batch
+            Duration.ZERO, // linger
+            Duration.ofSeconds(20), // timeout for the first entry
+            Duration.ofMillis(100), // initial backoff
+            Duration.ofSeconds(5)); // maximum backoff
 
     private final BrokerAddress address;
     private final LogTail tail = new LogTail();

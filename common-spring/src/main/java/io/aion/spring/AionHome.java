@@ -33,7 +33,7 @@ public record AionHome(Path root) {
         return root.resolve("devices");
     }
 
-    /** Returns the folder with the web page's data, such as its users. */
+    /** Returns the folder with the data of AION's web interface, such as its users. */
     public Path web() {
         return root.resolve("web");
     }

@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Defines the name and tags of every AION metric, and is the source of docs/reference/metrics.md. Times are in seconds.
- * Gauges are refreshed at the interval {@code aion.meters.every}.
+ * Defines the name and tags of every AION metric, and is the source of docs/reference/metrics.md. The arguments of each
+ * constant are its name, kind, unit, description and tags. Times are in seconds. Gauges are refreshed at the interval
+ * {@code aion.meters.every}.
  */
 public enum AionMeter {
     IN("aion.kanban.in", Kind.COUNTER, "", "Kanban for which an instance called its handler", Tag.SERVICE, Tag.NUMBER),
@@ -352,6 +353,7 @@ public enum AionMeter {
                 .register(registry);
     }
 
+    /** Returns the metric's name, after checking that the metric is of the expected kind. */
     private String checkedId(Kind expected) {
         if (expected != kind) {
             throw new IllegalArgumentException(id + " is a " + kind + ", not a " + expected);

@@ -54,6 +54,7 @@ public record AionProperties(
         public RabbitMq {
             // Compose turns an unset variable into an empty one.
             management = management.isBlank() ? MANAGEMENT : management;
+            // Parse the address now, so that an invalid one fails startup.
             uri(management);
         }
 

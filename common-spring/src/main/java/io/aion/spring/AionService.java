@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param actuator the Actuator port
  * @param further its other ports by name, configurable as {@code aion.<service>.<name>.port}
  * @param memory the memory limit of its pod, such as {@code 320Mi}
- * @param configuration the configuration class that all-in-one imports
+ * @param configuration the configuration class that the module all-in-one imports to run the service in its process
  */
 public record AionService(
         String name,
@@ -33,7 +33,7 @@ public record AionService(
     private static final String FILE = "services.txt";
     private static final Pattern PORT = Pattern.compile("([a-z]+):(\\d{1,5})");
     /**
-     * Matches the columns of a line. The column of further ports is {@code -}, or a comma-separated list of
+     * Matches the columns of a line. The column of other ports is {@code -}, or a comma-separated list of
      * {@code name:port}.
      */
     private static final Pattern LINE = Pattern.compile(

@@ -15,8 +15,9 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Guards the HTTP API. {@code Host} and {@code Origin} must name this machine, so that a foreign web page cannot call
- * it through a browser. A modifying request also needs the API token, and a body within the size limit.
+ * Guards the HTTP API. {@code Host} and {@code Origin} must be a loopback name or an allowed host, so that a foreign
+ * web page cannot call the API through a browser. A modifying request also needs a body within the size limit, and the
+ * API token. Only an {@link OpenPath} needs no token.
  */
 public final class ApiGuard extends OncePerRequestFilter {
 
@@ -99,7 +100,8 @@ public final class ApiGuard extends OncePerRequestFilter {
     }
 
     /**
-     * Returns whether a raw path needs no token. An ambiguous path always needs it, however the server normalizes it.
+     * Returns whether a raw path needs no token. An ambiguous path, such as one with {@code ..}, always needs the
+     * token, because the server may resolve it to a protected path.
      */
     public boolean isOpen(String path) {
         return openPaths.stream().anyMatch(entry -> entry.matches(path)) && !OpenPath.isAmbiguous(path);

@@ -46,14 +46,14 @@ public final class ApiToken {
     }
 
     /**
-     * Returns the header for a call on behalf of a viewer. It passes the sign-in, but allows no changes and reveals no
-     * secrets.
+     * Returns the {@code Authorization} header for a call on behalf of a user with the role viewer. Such a call needs
+     * no sign-in, but can change nothing and sees no secrets.
      */
     public String viewerAuthorization() {
         return VIEWER + new String(secret, StandardCharsets.UTF_8);
     }
 
-    /** Signs a text with an HMAC of the token. */
+    /** Returns the HMAC of a text, with the token as its key, in URL-safe Base64. */
     String sign(String text) {
         byte[] hash = Hmac.sha256(secret).doFinal(text.getBytes(StandardCharsets.UTF_8));
         return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);

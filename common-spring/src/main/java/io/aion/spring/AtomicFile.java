@@ -34,7 +34,7 @@ public final class AtomicFile {
     /** The read limit, which far exceeds what any service writes. */
     private static final int MAX_BYTES = 16 << 20;
 
-    /** Equals Linux's limit on nested links. */
+    /** Equals Linux's limit on nested symbolic links. */
     private static final int MAX_LINKS = 40;
 
     private final Path file;
@@ -43,7 +43,7 @@ public final class AtomicFile {
 
     private final FileAttribute<?>[] attrs;
 
-    /** Refers to a file whose folder is created on the first write. A link at that path is not followed. */
+    /** Refers to a file whose folder is created on the first write. A symbolic link at that path is not followed. */
     public AtomicFile(Path file) {
         this(file, false);
     }
@@ -99,7 +99,8 @@ public final class AtomicFile {
     /** Replaces the content, and returns once it is on disk. */
     public void write(byte[] content) throws IOException {
         Files.createDirectories(folder());
-        // Concurrent writers need unique names. A single writer reuses one name, which cleans up after a crash.
+        // Concurrent writers need unique names. A single writer reuses one name, and so removes the temporary file that
+        // a crash has left.
         Path temp = file.resolveSibling("." + file.getFileName() + (shared ? UUID.randomUUID() : "") + ".new");
         Files.deleteIfExists(temp);
         try {

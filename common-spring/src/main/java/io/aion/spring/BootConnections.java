@@ -48,7 +48,7 @@ public final class BootConnections {
     /**
      * Sets each of AION's URLs that is unset or blank, if Spring Boot's properties describe that server.
      *
-     * @throws IllegalArgumentException if they ask for something that such a URL can't express
+     * @throws IllegalArgumentException if those properties ask for something that such a URL can't express
      */
     public static void apply(ConfigurableApplicationContext context) {
         BootConnections boot = new BootConnections(Binder.get(context.getEnvironment()));
@@ -74,6 +74,7 @@ public final class BootConnections {
         urls.put(property, url.get());
     }
 
+    /** Builds the AMQP URL. Also derives the management URL from it, unless that is set. */
     private String rabbitMq() {
         String[] addresses =
                 binder.bind(RABBITMQ + ".addresses", String[].class).orElseGet(() -> new String[0]);

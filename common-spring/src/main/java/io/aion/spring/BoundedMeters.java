@@ -38,7 +38,10 @@ public final class BoundedMeters<K> {
         AionMeter.HIDDEN.gauge(registry, () -> hidden, part);
     }
 
-    /** Updates the set of items. Beyond the limit, existing items take precedence, and then the earlier ones. */
+    /**
+     * Updates the set of items. If there are too many, the items that already have metrics keep them, and the others
+     * get metrics in the given order.
+     */
     public void update(Collection<K> items) {
         Set<K> wanted = new HashSet<>(items);
         meters.entrySet().removeIf(entry -> {

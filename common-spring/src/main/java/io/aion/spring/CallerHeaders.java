@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * The headers that identify the caller for the audit log. They grant no rights. avis-backend sets the name of a
- * signed-in operator itself, but a caller with the token can claim any name.
+ * The headers that identify the caller for the audit log. They grant no rights. The web backend, avis-backend, sets the
+ * name of a signed-in operator itself, but a caller with the API token can claim any name.
  */
 public final class CallerHeaders {
 

@@ -9,7 +9,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Declares the beans that all services share. Each service imports this class, so all-in-one has the beans only once.
+ * Declares the beans that all services share. Each service imports this class. When several services run in one process
+ * (all-in-one), the beans therefore exist only once.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AionProperties.class)

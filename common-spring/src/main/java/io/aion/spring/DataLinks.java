@@ -29,6 +29,7 @@ public final class DataLinks {
      * @param path absolute, or relative to {@code AION_HOME/Data}
      */
     public String urlFor(String path) {
+        // Expire at the end of tomorrow, in UTC.
         long expires = (clock.instant().getEpochSecond() / DAY + 2) * DAY;
         return "/api/data?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8) + "&until=" + expires + "&proof="
                 + sign(path, expires);

@@ -34,7 +34,10 @@ public record DeviceTrouble(
 
     private static final int MAX_REASON = 300;
 
-    /** Truncates the reason, and defaults the last four components, which older releases do not send or store. */
+    /**
+     * Truncates the reason. Also supplies defaults for {@code since}, {@code cure}, {@code cause} and {@code figures},
+     * which older releases do not send or store.
+     */
     public DeviceTrouble {
         if (reason.codePointCount(0, reason.length()) > MAX_REASON) {
             reason = reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON - 1)) + "…";
@@ -63,13 +66,13 @@ public record DeviceTrouble(
         return new DeviceTrouble(code, name, subject, text, reason, at, since, cure, cause, figures);
     }
 
-    /** Returns a copy with the start time, in ISO 8601. */
+    /** Returns a copy with the start time, in ISO 8601. For an event, this also sets {@code at}. */
     public DeviceTrouble withStart(String time) {
         String event = kind().isEvent() ? time : "";
         return new DeviceTrouble(code, worker, subject, text, reason, event, time, cure, cause, figures);
     }
 
-    /** Returns a copy with a cause and, unless it is empty, the fix for that cause. */
+    /** Returns a copy with a cause and its fix. An empty fix keeps the current {@code cure}. */
     public DeviceTrouble withCause(String newCause, String fix) {
         return new DeviceTrouble(
                 code, worker, subject, text, reason, at, since, fix.isEmpty() ? cure : fix, newCause, figures);
@@ -81,7 +84,8 @@ public record DeviceTrouble(
     }
 
     /**
-     * Returns whether this alert says that the AION service does not respond on this device, as opposed to on a worker.
+     * Returns whether this alert reports that the given AION service does not respond. Only alerts about this device
+     * count, and not those about a worker.
      */
     public boolean isSilenceOf(String service) {
         return kind() == PipelineTrouble.UNKNOWN && worker.isEmpty() && subject.equals(service);

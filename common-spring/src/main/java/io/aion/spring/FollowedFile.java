@@ -31,7 +31,8 @@ public final class FollowedFile<T> {
     /** One byte more than the parser accepts, so that it detects an oversized file. */
     private static final int MAX_BYTES = (1 << 20) + 1;
     /**
-     * How long a changed file must stay unchanged. This exceeds the pause between two writes of an editor or a copy.
+     * How long a changed file must stay unchanged before it is parsed. This exceeds the gap between two writes of an
+     * editor or a copy command.
      */
     private static final Duration SETTLE = Duration.ofMillis(100);
 
@@ -54,11 +55,11 @@ public final class FollowedFile<T> {
     private String readError = "";
 
     /**
-     * Starts with the last valid content.
+     * Starts with the last valid content if the file exists, and otherwise with the fallback.
      *
      * @param lastValid stores a copy of the last valid file
-     * @param parser must not throw
-     * @param fallback the value without a file
+     * @param parser parses the content, and must not throw
+     * @param fallback the value until valid content has been read
      */
     public FollowedFile(Path file, AtomicFile lastValid, Function<byte[], Answer<T>> parser, T fallback) {
         this.file = file;

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The facts that AION's services report at {@code GET /api/facts/SERVICE}. The module {@code fleet} derives the health
- * alerts from them.
+ * alerts from them. The component names are JSON fields.
  *
  * @param board the live status from status-kanban
- * @param parked the dead letters by microservice; may be empty although {@code board} counts some
- * @param silent the error for each service that does not respond. Its previous facts are kept
+ * @param parked the dead and unrouted kanban by microservice; may be empty although {@code board} counts some
+ * @param silent the services that do not respond, each with its error. Their previous facts are kept
  */
 public record HealthFacts(
         Broker broker,
@@ -38,6 +38,7 @@ public record HealthFacts(
      *
      * @param blocked why RabbitMQ accepts no kanban; otherwise empty
      * @param fileError the first error that keeps services.yml from taking effect; otherwise empty
+     * @param room the remaining space for waiting kanban
      * @param refusedPages why Kubernetes refused the Service for a web page that services.yml defines, by page name
      */
     public record Broker(
@@ -60,7 +61,7 @@ public record HealthFacts(
      * The space left for waiting kanban: on RabbitMQ's disk, in its queues, and in spills. A spill is a disk buffer for
      * the kanban of a stalled receiver.
      *
-     * @param full each stalled receiver whose buffer is full, with the alarm rules that get no data as a result
+     * @param full the stalled receivers whose buffer is full. Each maps to the alarm rules that get no data as a result
      * @param lowDisk a warning that RabbitMQ is about to block publishers; otherwise empty
      * @param overflows the queues named in {@code env} that are full or were full in the last hour
      */
@@ -79,7 +80,14 @@ public record HealthFacts(
         }
     }
 
-    /** The kanban that wait on disk for a microservice or for {@code device NAME}, as in {@link SpillFile.Spill}. */
+    /**
+     * A spill, as in {@link SpillFile.Spill}.
+     *
+     * @param receiver the stalled microservice, or {@code device NAME}
+     * @param kanban the number of kanban that wait on disk
+     * @param hoursLeft the time until the buffer is full; null without a forecast
+     * @param ended when the spill ended; null while it is in use
+     */
     public record Spilled(
             String receiver,
             Instant since,
@@ -92,7 +100,8 @@ public record HealthFacts(
      * The state of an instance. The cause, the reason and the cure (the suggested fix) are those of {@code aionctl
      * explain}.
      *
-     * @param forMs how long it has been running, starting or obstructed
+     * @param number the instance number, from 1
+     * @param forMs how long it has been running, starting or obstructed, in milliseconds
      * @param failures the number of consecutive failed runs
      */
     public record Instance(
@@ -107,7 +116,7 @@ public record HealthFacts(
             String reason,
             String cure) {}
 
-    /** The condition of an instance. {@code CANT_JUDGE} means that a rule lacks the valid readings that it needs. */
+    /** The condition of an instance. */
     public enum Condition {
         RUNNING,
         /** The instance need not run now, or is a job that is on schedule. */
@@ -115,17 +124,26 @@ public record HealthFacts(
         STARTING,
         /** The instance should start, but a known cause prevents that. */
         OBSTRUCTED,
+        /** The instance has exited, and waits for its restart. */
         BACKING_OFF,
         FAILED,
+        /** The instance takes no kanban from its queue. */
         NOT_HANDLING,
+        /** The instance waits for its remote system. */
         OUTAGE,
+        /** The instance is a rule that lacks the valid readings that it needs. */
         CANT_JUDGE
     }
 
     /** The newest roll-out of a changed services.yml to the managed devices, if AION has stopped it. */
     public record StoppedRollout(String summary, Instant at) {}
 
-    /** A device that this one manages, as in {@code GET /api/workers}, with the health alerts that it has reported. */
+    /**
+     * A device that this one manages, as in {@code GET /api/workers}.
+     *
+     * @param why the reason for its state
+     * @param troubles the health alerts that it has reported
+     */
     public record Worker(String name, String state, String why, long ageMs, List<DeviceTrouble> troubles) {}
 
     /** The number of a microservice's dead or unrouted kanban, and the reason for the latest. */
@@ -134,6 +152,9 @@ public record HealthFacts(
     /**
      * The live status of the kanban traffic, from status-kanban.
      *
+     * @param waiting the number of kanban in queues
+     * @param parked the number of dead and unrouted kanban
+     * @param lost the number of kanban that should have arrived but are missing
      * @param lostAgoMs the time since a kanban was last lost; null if none is lost
      * @param uncountedMs how long RabbitMQ has not reported queue lengths; null while it does
      */
@@ -147,7 +168,16 @@ public record HealthFacts(
             @Nullable Long uncountedMs,
             boolean redisWorks) {}
 
-    /** The kanban counters of an instance. Rates are per second. */
+    /**
+     * The kanban counters of an instance. Rates are per second.
+     *
+     * @param number the instance number, from 1
+     * @param in the number of kanban handled
+     * @param out the number of kanban sent
+     * @param workMicros the total time spent in handlers
+     * @param waiting the number of kanban in its queue
+     * @param growing whether its queue has been growing for a minute, and has not yet recovered
+     */
     public record Traffic(
             String service,
             int number,
@@ -167,7 +197,7 @@ public record HealthFacts(
      */
     public record MissedCycle(String service, double onTime, double goal, String cause) {}
 
-    /** The lag of the kanban-replicator. The message is empty while the lag is normal. */
+    /** How far the kanban-replicator lags in storing the kanban log. The message is empty while the lag is normal. */
     public record Log(long seconds, String message) {}
 
     /**
@@ -179,6 +209,11 @@ public record HealthFacts(
     public record Disk(
             @Nullable Double staysAtPercent, @Nullable Double hoursUntilFull) {}
 
-    /** The facts of avis-backend: error lines by service, and why a web page of services.yml is not served. */
+    /**
+     * The facts of avis-backend, which serves the web pages.
+     *
+     * @param errorLines the number of log lines with the level error, by service
+     * @param pageProblems why a web page of services.yml is not served, by page name
+     */
     public record Avis(Map<String, Long> errorLines, Map<String, String> pageProblems) {}
 }

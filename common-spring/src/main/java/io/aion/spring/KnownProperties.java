@@ -70,7 +70,8 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
     }
 
     /**
-     * Checks environment variables, in which dots and dashes become underscores: {@code AION_STATUS_KANBAN_FILE_EVERY}.
+     * Returns an error for each unknown environment variable with a service's prefix. In a variable's name, dots and
+     * dashes become underscores, as in {@code AION_STATUS_KANBAN_FILE_EVERY}.
      */
     static List<String> variableFaults(Set<String> variables, Set<String> known) {
         Set<String> valid =
@@ -85,6 +86,7 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
                 .toList();
     }
 
+    /** Removes a trailing list index, such as {@code _0}. */
     private static String withoutIndex(String variable) {
         return variable.replaceAll("(_\\d+)+$", "");
     }

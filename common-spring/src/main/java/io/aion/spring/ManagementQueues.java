@@ -28,12 +28,12 @@ public final class ManagementQueues {
     /**
      * The statistics of a queue.
      *
-     * @param counted whether statistics are available. They are not for a new queue or one without a leader
-     * @param ready the kanban waiting for delivery
-     * @param unacknowledged the kanban delivered but not acknowledged
-     * @param left the kanban that have left the queue since RabbitMQ started counting
+     * @param counted whether statistics are available. A new queue or a queue without a leader has none
+     * @param ready the number of kanban waiting for delivery
+     * @param unacknowledged the number of kanban delivered but not acknowledged
+     * @param left the number of kanban consumed since RabbitMQ started counting
      * @param oneConsumer whether the queue has a single active consumer
-     * @param leftRate the kanban that leave the queue per second
+     * @param leftRate the number of kanban consumed per second
      */
     public record Queue(
             boolean counted, long ready, long unacknowledged, long left, boolean oneConsumer, double leftRate) {}
@@ -46,7 +46,7 @@ public final class ManagementQueues {
     /**
      * Creates a client.
      *
-     * @param management see {@link ManagementAddress}
+     * @param management the URL of the management API, including user and password; see {@link ManagementAddress}
      */
     public ManagementQueues(URI management, BrokerAddress address) {
         this.management = management;
@@ -71,7 +71,7 @@ public final class ManagementQueues {
         return all;
     }
 
-    /** Returns whether a direct exchange exists and has a binding for the target's key. */
+    /** Returns whether the target's exchange has a binding with exactly the target's routing key. */
     public boolean isBound(Target target) throws IOException {
         return get("/bindings/" + UriText.encode(ownVhost))
                 .valueStream()

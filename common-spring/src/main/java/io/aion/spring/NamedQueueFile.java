@@ -32,21 +32,21 @@ public final class NamedQueueFile {
     /**
      * An instance that takes its work from a named queue.
      *
-     * @param first whether it is the queue's first reader in services.yml. A shared queue's messages are counted for
-     *     that reader
-     * @param program a hash of its command and image tag if that program was seen to read both queues; otherwise 0.
-     *     AION forwards kanban from an unread input queue to the named queue, and the hash prevents that while such a
-     *     program restarts
+     * @param first whether it is the queue's first reader in services.yml. If several instances share the queue, its
+     *     messages are attributed to that reader
+     * @param program a hash of its command and image tag, if AION has seen this program read both its input queue and
+     *     the named queue; otherwise 0. AION normally forwards kanban from an unread input queue to the named queue.
+     *     With the hash, AION does not do so while such a program merely restarts
      * @param readsKanban whether it reads its input queue itself
      */
     public record QueueReader(
             Instance instance, String virtualHost, String queue, boolean first, int program, boolean readsKanban) {}
 
     /**
-     * A period in which a named queue refused messages. RabbitMQ does not count them.
+     * A period in which a named queue refused messages. RabbitMQ does not count the refused messages.
      *
      * @param receiver the microservice that reads the queue, or {@code queue NAME}
-     * @param ended null while the queue is full
+     * @param ended the end of the period; null while the queue is full
      */
     public record Overflow(
             String receiver,
@@ -63,7 +63,7 @@ public final class NamedQueueFile {
         }
     }
 
-    /** Opens the file of this device, beside the {@link SpillFile}. */
+    /** Refers to this device's file, which is in the folder {@code config}. */
     public NamedQueueFile(AionHome home) {
         file = new AtomicFile(home.config().resolve("named-queues.json"));
     }

@@ -13,8 +13,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores messages for the operator, one per file in {@code AION_HOME/notices}, so that a script can leave one while
- * AION is down. A file name is an alert code with an optional subject, such as {@code restarted.rabbitmq}. Write
- * failures are only logged, because they must not stop the repair that a notice reports.
+ * AION is down. A file name is an alert code with an optional subject, such as {@code restarted.rabbitmq}. A notice
+ * often reports a repair, which must continue even if the notice can't be written. Write failures are therefore only
+ * logged.
  */
 public final class Notices {
 
@@ -26,7 +27,8 @@ public final class Notices {
     /**
      * A stored notice.
      *
-     * @param written distinguishes it from an earlier notice with the same name
+     * @param written the modification time of its file, which distinguishes it from an earlier notice with the same
+     *     name
      */
     public record Notice(String name, String text, Instant written) {}
 

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * Exempts a path from the API token, for operations that are available without a token by another protocol anyway. A
- * service declares it as a bean. Host, origin and size are still checked.
+ * Exempts a path from the API token. Use this only for an operation that another protocol already offers without a
+ * token. A service declares each open path as a bean. Host, origin and size are still checked.
  *
  * @param prefix a path prefix that ends with a slash, such as {@code /api/static/}, or else an exact path
  */
@@ -27,8 +27,8 @@ public record OpenPath(String prefix) {
     }
 
     /**
-     * Returns whether a path could be resolved differently, because it has dot segments, path parameters, backslashes
-     * or encoded slashes.
+     * Returns whether a path could lead to another resource than its text suggests, because it has dot segments, path
+     * parameters, backslashes or encoded slashes.
      */
     public static boolean isAmbiguous(String path) {
         return Arrays.stream(path.split("/"))

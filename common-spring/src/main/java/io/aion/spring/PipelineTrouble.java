@@ -7,9 +7,12 @@ import java.util.Map;
 /**
  * The kinds of health alert, the most severe first. Each has a severity, a summary and a suggested fix. The summary is
  * appended to the name of the affected subject, as in "camera is down", and {@code %s} in the fix stands for that name.
- * The severity {@code note} does not make a pipeline unhealthy, so it does not stop the roll-out of a change.
+ *
+ * <p>The severities {@code bad} and {@code warn} make the pipeline unhealthy. The severity {@code note} does not, so it
+ * does not stop the roll-out of a change. An {@code event} reports something that is over.
  */
 public enum PipelineTrouble {
+    /** A microservice moves kanban to the dead-letter queue. */
     GIVES_UP("bad", "gives up kanban", ""),
     LOST("bad", "kanban were lost", "Find the flows that end early in the log, and send their kanban again."),
     READ_ONLY("bad", "its disk is read-only", "Read 'dmesg', and check or replace the disk."),
@@ -25,11 +28,14 @@ public enum PipelineTrouble {
     OUTAGE("warn", "waits for its remote system", "See: aionctl explain %s"),
     DISK("warn", "its disk stays full", "'aionctl sweep plan' shows which files stay."),
     BEHIND("warn", "falls behind", "Make %s faster, or send it fewer kanban."),
+    /** A service or server does not respond, so its state is unknown. */
     UNKNOWN("warn", "does not answer", "Check that %s runs, and read its log."),
     DROPS("note", "has a full buffer, so AION drops its oldest kanban", "Get %s working again, or free up disk space."),
     DISK_LOW("note", "its disk is nearly full", "Free space on that disk now."),
     SPILL("note", "has kanban that wait on disk", "Get %s working again before its disk buffer is full."),
+    /** A worker is offline. */
     AWAY("note", "is unreachable", "Check its power and its network."),
+    /** A worker does not run its part, the services.yml that its master has generated for it. */
     NO_PART("note", "does not run the configuration from its master", "See: aionctl get devices"),
     REFUSED_FILE("note", "services.yml was refused", "Correct it. The last valid file stays in effect."),
     ROLLOUT("note", "a roll-out was stopped", "Correct the change, and apply it again."),

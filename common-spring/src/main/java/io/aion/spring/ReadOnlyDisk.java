@@ -13,9 +13,11 @@ public final class ReadOnlyDisk {
     private ReadOnlyDisk() {}
 
     /**
-     * Returns an error message if the folder's disk is read-only. Returns an empty string if it is writable or merely
-     * full. It opens an empty file, because ext4 may refuse writes after an error without reporting a read-only mount.
-     * Only the first call writes anything.
+     * Returns an error message if the folder's disk is read-only. Returns an empty string if the disk is writable or
+     * merely full.
+     *
+     * <p>The check opens an empty file for writing, because ext4 may refuse writes after an error without reporting a
+     * read-only mount. Only the first call, which creates that file, writes anything.
      */
     public static String problem(Path folder) {
         try {
@@ -23,6 +25,7 @@ public final class ReadOnlyDisk {
                     .close();
             return "";
         } catch (AccessDeniedException | NoSuchFileException e) {
+            // A missing folder or permission says nothing about the disk.
             return "";
         } catch (IOException e) {
             String reason = String.valueOf(e.getMessage());

@@ -28,7 +28,8 @@ public final class RevisionHistory {
     /**
      * Creates a reader.
      *
-     * @param relevant skips all revisions before the first whose text matches, to avoid parsing them
+     * @param relevant selects the first revision to return: the oldest whose text matches. Earlier revisions are not
+     *     parsed
      */
     public RevisionHistory(Path folder, Pattern relevant) {
         this.folder = folder;
@@ -80,8 +81,8 @@ public final class RevisionHistory {
     }
 
     /**
-     * Returns the file that applies to this device: its own extract of a multi-device revision, or else the revision
-     * itself.
+     * Returns the file that applies to this device. A revision for several devices has a separate file with this
+     * device's part. Any other revision applies as it is.
      */
     static Path ownPart(Path folder, String name) {
         Path part = folder.resolve(name + ServicesView.OWN_PART);

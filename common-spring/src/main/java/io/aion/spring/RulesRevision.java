@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * The revision of services.yml that the rules are running.
+ * The revision of services.yml that the rules are running. Rules are built-in microservices that run inside the service
+ * status-kanban.
  *
  * @param name the revision's file name; empty before the first revision
  */
 public record RulesRevision(String name) {
 
-    /** The HTTP path at which status-kanban reports it. */
+    /** The HTTP path at which status-kanban reports this revision. */
     public static final String PATH = "/api/board/rules/revision";
 
     /**

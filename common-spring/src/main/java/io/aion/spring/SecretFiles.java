@@ -34,9 +34,10 @@ public final class SecretFiles {
     }
 
     /**
-     * Also reads two variables from the Kubernetes manifests. {@code SECRETS_MOUNT} is a mounted Secret, which takes
-     * precedence over the folder. {@code SECRETS_PLACE} tells the operator where to put a secret, with {@code {}} for
-     * its name, because a path inside the pod would not help.
+     * Creates a reader that honors two variables, which the Kubernetes manifests set. {@code SECRETS_MOUNT} is the
+     * folder of a mounted Secret, which takes precedence over {@code folder}. {@code SECRETS_PLACE} is a text for error
+     * messages that tells the operator where to put a secret, with {@code {}} for the secret's name. A path inside the
+     * pod would not help the operator.
      */
     SecretFiles(Path folder, Map<String, String> environment) {
         this.folder = folder;

@@ -44,7 +44,10 @@ public final class ServiceAnswer implements AutoCloseable {
         return status >= HttpURLConnection.HTTP_BAD_REQUEST;
     }
 
-    /** Returns the last header with this name, ignoring case. */
+    /**
+     * Returns the last header with this name, ignoring case. A 401 response has only the {@code Content-Type} of its
+     * replaced body.
+     */
     public Optional<String> header(String name) {
         if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
             return Optional.of("application/problem+json").filter(_ -> name.equalsIgnoreCase("Content-Type"));
@@ -82,7 +85,9 @@ public final class ServiceAnswer implements AutoCloseable {
         }
     }
 
-    /** Returns the {@code detail} of an RFC 9457 error, or else the status. */
+    /**
+     * Reads the body as an RFC 9457 error, and returns its {@code detail}. Without one, returns a text with the status.
+     */
     public String problem() {
         try {
             String detail = JsonMapper.shared().readTree(body).path("detail").asString("");

@@ -48,8 +48,8 @@ public final class ServiceProgram {
     }
 
     /**
-     * Returns the property that adds the services to the readiness group. Each has a bean such as
-     * {@code statusKanbanHealthIndicator}.
+     * Returns the property that adds the services' health indicators to the readiness group. An indicator's name is the
+     * service's name in camel case, as in the bean {@code statusKanbanHealthIndicator}.
      */
     public static String readiness(Collection<AionService> services) {
         return "management.endpoint.health.group.readiness.include=readinessState,"

@@ -55,7 +55,7 @@ public final class ServiceRequest {
         return this;
     }
 
-    /** Adds the API token, which modifying requests need. */
+    /** Adds the API token, which modifying requests need. Also names AION as the client, unless a client is set. */
     public ServiceRequest token(ApiToken token) {
         headers.putIfAbsent(CallerHeaders.CLIENT, CallerHeaders.AION);
         return header("Authorization", token.authorization());
@@ -101,8 +101,8 @@ public final class ServiceRequest {
      */
     public ServiceAnswer send() throws IOException {
         HttpURLConnection connection = open();
-        // Use a separate timer, because a socket has one timeout for all reads and none for writes. The response (true)
-        // and the timer (false) race to complete this future.
+        // Enforce the timeout with a timer, because a socket has one timeout for all reads and none for writes. The
+        // future completes with true if the request ends first, and with false if the timer does.
         CompletableFuture<Boolean> inTime =
                 new CompletableFuture<Boolean>().completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
         var _ = inTime.thenAccept(answered -> {
@@ -149,7 +149,7 @@ public final class ServiceRequest {
         if (method.equals("GET") || method.equals("HEAD")) {
             return;
         }
-        // With a fixed length, the JDK does not send the call a second time if the answer is lost.
+        // With a fixed length, the JDK does not resend the request if the response is lost.
         connection.setFixedLengthStreamingMode(body.length);
         connection.setDoOutput(true);
         try (OutputStream out = connection.getOutputStream()) {
@@ -157,6 +157,7 @@ public final class ServiceRequest {
         }
     }
 
+    /** Converts a timeout to at least 1 ms, because 0 would mean no timeout. */
     private static int millis(Duration limit) {
         return Math.clamp(limit.toMillis(), 1, Integer.MAX_VALUE);
     }

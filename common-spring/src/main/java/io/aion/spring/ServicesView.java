@@ -50,15 +50,16 @@ public final class ServicesView {
     private volatile long checkedAt = System.nanoTime();
 
     /**
-     * Creates a view that {@link #reload} loads. It reads the revision in effect, or the given file while there is none.
-     * The revisions cover every source: services.yml, project.yml or a ConfigMap.
+     * Creates an empty view. Call {@link #reload} to load it. The view reads the revision in effect, or the given file
+     * while there is no revision. The service broker stores revisions whatever its source is: services.yml, project.yml
+     * or a ConfigMap.
      */
     public ServicesView(Path servicesFile) {
         this.servicesFile = servicesFile;
         this.path = servicesFile;
     }
 
-    /** Returns the last valid file; empty until there is one. */
+    /** Returns the last valid file, or an empty file until there is one. */
     public ServicesFile current() {
         return current;
     }

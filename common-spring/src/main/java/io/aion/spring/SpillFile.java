@@ -41,7 +41,7 @@ public final class SpillFile {
      * @param queue the queue for which it was created
      * @param target the queue that will receive its kanban; differs only after a rename
      * @param packed the number of kanban in packs
-     * @param intake the number of newer kanban that are not packed yet
+     * @param intake the number of newer kanban that are not packed yet, and so still wait in the spill's intake queue
      * @param hoursLeft the time until the buffer is full; null unless the receiver is stalled and kanban are arriving
      * @param dropped the kanban dropped because the buffer was full; null if there are none
      * @param ended when the spill ended; null while it is in use
@@ -61,7 +61,13 @@ public final class SpillFile {
         }
     }
 
-    /** Kanban that {@code whenFull: dropOldest} has dropped, and when the first and the last of them were sent. */
+    /**
+     * The kanban that {@code whenFull: dropOldest} has dropped.
+     *
+     * @param kanban their number
+     * @param from when the first of them was sent
+     * @param to when the last of them was sent
+     */
     public record Dropped(long kanban, Instant from, Instant to) {
         /** Returns the sum of both losses. */
         public Dropped plus(Dropped other) {

@@ -22,7 +22,8 @@ public final class TroubleReader {
     /**
      * Creates a reader.
      *
-     * @param address provides the base URL of {@code /api/health}; empty during startup
+     * @param address provides the base URL of {@code /api/health}; the URL is empty during startup, when no alerts are
+     *     fetched
      */
     public TroubleReader(Supplier<Optional<URI>> address) {
         this.address = address;

@@ -33,7 +33,8 @@ public final class Watchers {
      * Creates an instance without subscribers.
      *
      * @param subject a plural noun for the content, used in the error when the limit is reached
-     * @param context the context whose shutdown ends the streams, because the server waits for them
+     * @param context the application context. The streams end when it closes, because a graceful shutdown waits for all
+     *     open requests
      */
     public Watchers(String subject, ConfigurableApplicationContext context) {
         this.subject = subject;

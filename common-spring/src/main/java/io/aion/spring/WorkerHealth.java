@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A worker's health report, sent about every 2 s. Counters never decrease while {@code uptimeMs} increases, even if a
- * microservice or another AION service restarts.
+ * The health report that a worker (a managed device) sends to its master about every 2 s. Counters never decrease while
+ * {@code uptimeMs} increases, even if a microservice or another AION service restarts.
  *
  * @param uptimeMs the time of the report on the worker's monotonic clock. A decrease means that all counters were reset
  * @param complete false if an AION service did not respond, so that some values are stale
  * @param severity {@code bad}, {@code warn} or {@code ok}
  * @param trouble the code of the most severe alert that affects the pipeline, such as {@code gives-up} or {@code down};
  *     empty without one
- * @param service the microservice that this alert concerns; may be empty
+ * @param service the microservice that the most severe alert concerns; may be empty
  * @param headline a short English summary of the alert, or {@code well}
  * @param reason the details from AION or from the microservice; may be empty
  * @param troubleMs how long the alert has lasted
- * @param waiting the kanban in its microservices' queues; up to 10 s old
- * @param dead the kanban in {@code dead} and {@code unrouted}; up to 10 s old
- * @param lost the kanban that should have arrived but are missing
- * @param givenUp counter: the total increase of {@code dead}
+ * @param waiting the number of kanban in its microservices' queues; up to 10 s old
+ * @param dead the number of kanban in the queues {@code dead} and {@code unrouted}; up to 10 s old
+ * @param lost the number of kanban that should have arrived but are missing
+ * @param givenUp counter: kanban that were parked as dead or unrouted, measured as the total increase of {@code dead}
  * @param services up to 200 microservices, the unhealthy ones first
  * @param troubles up to 100 alerts: its own before those of its workers, and the most severe first; empty from an older
  *     release
@@ -65,11 +65,11 @@ public record WorkerHealth(
      * @param trouble the code of its most severe alert, such as {@code gives-up}, {@code down} or {@code stuck}; empty
      *     without one
      * @param reason the reason for its latest dead kanban, or else for its state; at most 300 characters
-     * @param waiting the kanban in its queues
+     * @param waiting the number of kanban in its queues
      * @param handled counter: kanban handled
      * @param sent counter: kanban sent
-     * @param givenUp counter: kanban parked. Misses those beyond the first {@code aion.service-broker.dead-held} dead
-     *     letters
+     * @param givenUp counter: kanban moved to the dead-letter queue. Only the first
+     *     {@code aion.service-broker.dead-held} entries of that queue are counted
      * @param workMicros counter: microseconds spent in its handlers
      * @param restarts counter: restarts after unexpected exits
      * @param errorLines counter: log lines with the level error

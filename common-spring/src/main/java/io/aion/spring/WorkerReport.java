@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * The status report of a worker, a device that gets its services.yml (called its part) from a master. The service
  * send-anything carries the report from the worker's service broker to the master's.
  *
- * @param processId a random ID that distinguishes two devices with the same key
+ * @param processId a random ID of the worker's process, which distinguishes two devices that use the same public key
  * @param master the address at which the worker reached the master
  * @param file the status of its {@code services.yml}
  * @param obeys whether it currently accepts files from this master
  * @param refusedVersion the version of the last part that it could not apply; empty if none
  * @param refusal the reason for that failure
- * @param health its health; null without a check in the last few seconds
+ * @param health its health; null if no health check has run in the last few seconds
  */
 public record WorkerReport(
         long processId,
@@ -37,7 +37,7 @@ public record WorkerReport(
         Objects.requireNonNull(refusal);
     }
 
-    /** Returns a copy without the constantly changing health, for detecting relevant changes. */
+    /** Returns a copy without the constantly changing health, so that two reports can be compared for other changes. */
     public WorkerReport withoutHealth() {
         return new WorkerReport(processId, master, file, obeys, refusedVersion, refusal, null);
     }
@@ -48,7 +48,7 @@ public record WorkerReport(
      * @param version the SHA-256 of the {@code services.yml} in effect
      * @param fromMaster whether that file came from a master
      * @param secrets the names of the files in {@code AION_HOME/secrets}
-     * @param edited whether the last change was not made by a master; null from an older release
+     * @param edited whether someone other than a master made the last change; null from an older release
      * @param aionVersion the running AION version; null from an older release
      * @param failedUpgrade the last upgrade from the master that failed; null if none
      */
@@ -66,8 +66,8 @@ public record WorkerReport(
         }
 
         /**
-         * Returns the error if the worker has failed to switch to the AION version that this part names. A part without
-         * a version selects the installed package, whose ID is {@code installed}.
+         * Returns an error message if the worker has failed to switch to the AION version that the part selects. A part
+         * without a version selects the installed package, whose ID is {@code installed}.
          */
         public Optional<String> upgradeFault(ServicesFile part) {
             return Optional.ofNullable(failedUpgrade)
@@ -82,7 +82,7 @@ public record WorkerReport(
      *
      * @param joined the public key of each joined device, by name
      * @param connected the last report of each connected worker
-     * @param duplicates the address of a second device that claims a worker's name, by that name
+     * @param duplicates maps a worker's name to the address of a second device that claims the same name
      */
     public record Roster(
             Map<String, String> joined, Map<String, WorkerReport> connected, Map<String, String> duplicates) {
