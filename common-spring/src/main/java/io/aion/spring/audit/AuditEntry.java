@@ -10,7 +10,8 @@ import java.util.Objects;
  * @param person the signed-in user, or the account that ran aionctl; empty if unknown
  * @param source the client and its address, such as {@code page 192.0.2.7}
  * @param subject the object of the action; may be empty
- * @param result {@code done} or {@code sent}, or else {@code refused} or {@code failed} with the cause
+ * @param result such as {@code done}, {@code sent} or {@code begun}, or else {@code refused} or {@code failed} with the
+ *     cause
  */
 public record AuditEntry(Instant at, String action, String person, String source, String subject, String result) {
 

@@ -14,9 +14,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Records every modifying API request, so that new endpoints are audited automatically. It runs after the sign-in,
- * which identifies the user, and before {@link ApiGuard}, whose refusals it also records. It never reads a body, which
- * may hold a password.
+ * Records each modifying API request in the audit log, so that new endpoints are audited automatically.
+ *
+ * <p>The filter runs after authentication, so it knows the user. It runs before {@link ApiGuard}, so it also records
+ * the requests that the guard refuses. It never reads a request body, which may hold a password.
  */
 @Order(Ordered.LOWEST_PRECEDENCE - 5)
 public final class AuditFilter extends OncePerRequestFilter {
@@ -29,8 +30,8 @@ public final class AuditFilter extends OncePerRequestFilter {
     private static final Pattern SEND = Pattern.compile("/api/services/[^/]+/[^/]+/kanban");
 
     /**
-     * Matches the paths that are not audited although their method is not read-only. They include queries and dry runs,
-     * the values that microservices store (static kanban), and sign-ins, which write their own entries.
+     * Matches the paths that are not audited, even with a modifying method such as POST. They include queries, dry runs
+     * and static kanban (values that microservices store). Sign-ins are excluded because they write their own entries.
      */
     private static final Pattern NOT_RECORDED = Pattern.compile(
             "/api/((output|static|page|session)(/.*)?|file/(diff|trial)|programs/lacking|.*/rules/try)");
@@ -43,7 +44,10 @@ public final class AuditFilter extends OncePerRequestFilter {
         this.guard = guard;
     }
 
-    /** Sets a more specific subject and result than the method, path and status. */
+    /**
+     * Overrides the subject and the result of a request's entry. By default, the subject is the method and path. The
+     * result applies only if the response has a status below 400.
+     */
     public static void describe(HttpServletRequest request, String subject, String result) {
         request.setAttribute(SUBJECT, subject);
         request.setAttribute(RESULT, result);
@@ -78,7 +82,7 @@ public final class AuditFilter extends OncePerRequestFilter {
     }
 
     private void record(HttpServletRequest request, int status) {
-        // Without the token, anybody could write a name into the headers.
+        // Trust the caller headers only with the API token. Otherwise anybody could claim another user's name.
         boolean trusted = guard.hasToken(request);
         String client = trusted && !CallerHeaders.client(request).isEmpty() ? CallerHeaders.client(request) : "api";
         log.add(

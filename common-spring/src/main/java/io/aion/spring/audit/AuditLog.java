@@ -28,8 +28,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The audit log in {@code AION_HOME/audit}: JSON Lines, a file for each month in UTC. Several processes and scripts append to it, each
- * entry with one write. Entries are not synced one by one, which would wear the flash when a program sends kanban over HTTP.
+ * Stores the audit log in {@code AION_HOME/audit} as JSON Lines, with one file per month (UTC). Several processes and
+ * scripts append to the log, so each entry is a single write. Entries are not synced to disk: a program that sends
+ * kanban over HTTP causes an entry per kanban, and would wear out the flash storage.
  */
 public final class AuditLog {
 
@@ -58,8 +59,8 @@ public final class AuditLog {
     }
 
     /**
-     * Appends an {@link AuditEntry}. On failure, writes it to the application log, because a full disk must not lock
-     * the operator out.
+     * Appends an {@link AuditEntry}, unless its kind has exceeded {@link #MAX_PER_DAY}. If the write fails, the entry
+     * goes to the application log instead, because a full disk must not lock the operator out.
      */
     public void add(String action, String person, String source, String subject, String result) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
@@ -89,6 +90,7 @@ public final class AuditLog {
             if (Files.notExists(file)) {
                 Files.createDirectories(
                         folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                // Delete the oldest files, leaving space for the one that is about to be created.
                 for (Path old : files().reversed().stream().skip(FILES_KEPT - 1).toList()) {
                     Files.deleteIfExists(old);
                 }
@@ -103,7 +105,7 @@ public final class AuditLog {
         }
     }
 
-    /** Passes each entry since the given time to the reader, oldest first. */
+    /** Passes each entry since the given time to the consumer, oldest first. */
     public void read(Instant since, Consumer<AuditEntry> reader) throws IOException {
         for (Path file : files()) {
             if (file.compareTo(fileOf(since)) >= 0) {

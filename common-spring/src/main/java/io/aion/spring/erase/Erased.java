@@ -7,8 +7,8 @@ import java.util.Objects;
  * A service's response to an erasure request.
  *
  * @param gone the number of erased kanban, lines or values
- * @param left why some data could not be erased yet, without personal data; empty if none remains
- * @param files the files that only the matching data refers to
+ * @param left the reason why some data could not be erased yet; empty if none remains. It contains no personal data
+ * @param files the files that the matching data refers to, which the caller deletes
  */
 public record Erased(long gone, String left, List<String> files) {
 

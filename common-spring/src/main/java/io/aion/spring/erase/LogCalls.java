@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP paths and messages with which the data-sweeper erases kanban from the kanban-replicator's log.
+ * Defines the HTTP paths and bodies with which the data-sweeper erases kanban from the kanban-replicator's log.
  *
- * <p>An erasure is a job that deletes the data of one person, or of one microservice in a time range (a span). It is
- * open until nothing is left. The data-sweeper finds the matching kanban, deletes their files, and has the kanban
- * removed from the log. The log marks their IDs with the erasure, so that it also finds kanban that are derived from
- * them later.
+ * <p>An erasure is a job that deletes the data of one person, or of one microservice in a time range. It is open until
+ * nothing is left. The data-sweeper finds the matching kanban, deletes their files, and then asks the replicator to
+ * remove the kanban. The replicator keeps their IDs as <em>marks</em> of the erasure. With these marks, it can also
+ * find kanban that are later derived from the erased ones.
  */
 public final class LogCalls {
 
@@ -20,7 +20,7 @@ public final class LogCalls {
     public static final String TAKE = "/api/erasures/log/take";
     /** Removes all kanban in a {@link Span}, and returns {@link Erased}. */
     public static final String OLD = "/api/erasures/log/old";
-    /** Takes the IDs of the open erasures, and drops the marks of all others. */
+    /** Takes the IDs of the open erasures, and deletes the marks of all other erasures. */
     public static final String FORGET = "/api/erasures/log/forget";
 
     private LogCalls() {}
@@ -29,7 +29,8 @@ public final class LogCalls {
      * Requests the next page of kanban that match an erasure.
      *
      * @param erasure the erasure's ID
-     * @param wanted the criteria. Without person and span, only kanban derived from erased ones match
+     * @param wanted the criteria. If they name neither a person nor a time range, only kanban derived from erased ones
+     *     match
      * @param next the cursor from the previous response; empty for the first page
      */
     public record Question(String erasure, Wanted wanted, String next) {}
@@ -39,7 +40,8 @@ public final class LogCalls {
      *
      * @param next the cursor for the next page; empty after the last page
      * @param more whether further matches will be found once these are erased
-     * @param begin the time of the oldest kanban in the log, on the first page for a person; otherwise {@code null}
+     * @param begin the time of the oldest kanban in the log. It is set only on the first page of a search for a person,
+     *     and is {@code null} otherwise
      */
     public record Answer(
             List<Item> kanban,
@@ -57,7 +59,7 @@ public final class LogCalls {
      * A kanban with its file references.
      *
      * @param key its connection key
-     * @param toDevice the device that it addressed explicitly; empty for none
+     * @param toDevice the target device that the kanban names; empty for none
      * @param payloads its payload files, relative to AION's home
      */
     public record Item(
@@ -85,10 +87,10 @@ public final class LogCalls {
     public record Ref(String id, String flow) {}
 
     /**
-     * Marks kanban as part of an erasure, so that kanban derived from them later are found too.
+     * Requests that kanban be marked as part of an erasure, so that kanban derived from them later are found too.
      *
      * @param kanban at most {@link Wanted#MAX_IDS} entries
-     * @param remove whether to also remove them from the log, because their files are deleted
+     * @param remove whether to also remove the kanban from the log. The caller sets this once their files are deleted
      */
     public record Chosen(String erasure, List<Ref> kanban, boolean remove) {}
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the hash key
  * @param hash the hash of the ID
- * @param length the length of the ID in characters, which limits the candidates to hash
+ * @param length the length of the ID in characters, so that a search needs to hash only texts of this length
  * @param fields the metadata fields that identify a person, as dotted paths; a dot within a key is {@code %2E}
  */
 public record Person(String key, String hash, int length, List<String> fields) {
@@ -55,6 +55,7 @@ public record Person(String key, String hash, int length, List<String> fields) {
         return fields.stream().anyMatch(field -> has(metadata, field.split("\\.", -1), 0, id));
     }
 
+    /** Follows the keys from index {@code depth} on through nested maps, and tests the value at the end. */
     private static boolean has(@Nullable Object value, String[] keys, int depth, Predicate<String> id) {
         return switch (value) {
             case null -> false;
@@ -114,10 +115,10 @@ public record Person(String key, String hash, int length, List<String> fields) {
 
         private static boolean continuesWord(char character) {
             return switch (Character.UnicodeScript.of(character)) {
-                // These scripts have no spaces between words, or attach particles to a name.
+                // These scripts have no spaces between words, or attach grammatical endings directly to a name.
                 case HAN, HIRAGANA, KATAKANA, HANGUL, THAI, LAO, KHMER, MYANMAR -> false;
-                // The COMMON script has digits, but also letters such as the long vowel mark that ends a katakana word.
-                // Only the digits continue a word.
+                // Unicode's COMMON script contains the digits, but also letters such as the long vowel mark at the end
+                // of a katakana word. Only the digits continue a word.
                 case COMMON -> Character.isDigit(character);
                 default -> Character.isLetterOrDigit(character);
             };

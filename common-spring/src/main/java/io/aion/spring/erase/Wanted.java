@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param person the person whose data to erase; null if {@code span} is set
  * @param span the microservice and time range to erase; null if {@code person} is set
- * @param until a person's data matches only before this time
- * @param kanban the IDs of kanban to erase in any case, together with those derived from them
+ * @param until the cutoff: a person's data matches if it is dated before this time
+ * @param kanban the IDs of kanban to erase in any case, together with the kanban derived from them
  * @param dryRun whether to only count
- * @param ahead a person's data also matches after this future time, because it was written before the clock was set
- *     back; may be {@code null}
+ * @param ahead a time in the future, or {@code null}. A person's data also matches if it is dated after this time. Such
+ *     a date shows that the data was written before the clock was set back
  */
 public record Wanted(
         @Nullable Person person,
@@ -40,7 +40,7 @@ public record Wanted(
     /** The path for erasing log lines. */
     public static final String LINES = "/api/erasures/lines";
 
-    /** The maximum number of IDs per request, which take 40 kB and a few seconds. */
+    /** The maximum number of IDs per request. Such a request has 40 kB, and takes a few seconds. */
     public static final int MAX_IDS = 1_000;
 
     /** The tolerance for other clocks that run ahead. */
@@ -59,9 +59,11 @@ public record Wanted(
     }
 
     /**
-     * Returns a copy that also matches data dated more than an hour in the future, which was written before the clock
-     * was set back. The copy does so only if {@code now} is less than an hour after {@link #until}. Later on, such data
-     * may have been written after the request.
+     * Returns a copy that also matches data dated more than an hour in the future. Such data was written before the
+     * clock was set back.
+     *
+     * <p>This applies only during the first hour after {@link #until}. Later, data with a future date may have been
+     * written after the erasure was requested, and must stay.
      */
     public Wanted includingFuture(Instant now) {
         Instant future = now.isBefore(until.plus(CLOCK_SKEW)) ? now.plus(CLOCK_SKEW) : null;

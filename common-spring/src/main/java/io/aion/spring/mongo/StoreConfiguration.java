@@ -11,7 +11,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Points Spring Boot's MongoDB client at {@code aion.mongodb.url}. Boot adds the health indicator and the driver's metrics. */
+/**
+ * Points Spring Boot's MongoDB client at {@code aion.mongodb.url}. Spring Boot itself adds the health indicator and the
+ * driver's metrics.
+ */
 @Configuration(proxyBeanMethods = false)
 public class StoreConfiguration {
 

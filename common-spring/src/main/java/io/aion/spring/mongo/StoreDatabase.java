@@ -15,8 +15,9 @@ import org.springframework.data.mongodb.core.convert.DefaultMongoTypeMapper;
 import org.springframework.data.mongodb.core.convert.MappingMongoConverter;
 
 /**
- * AION's database in the log store. Writes use the majority write concern, so a failover rolls none back. The journal
- * preserves their order, so only the last of several writes needs to be {@linkplain #durable() durable}.
+ * Provides access to AION's MongoDB database, the log store. Writes use the majority write concern, so a failover does
+ * not roll them back. MongoDB's journal preserves the order of writes. To get several writes to disk, only the last one
+ * therefore needs the {@linkplain #durable() durable template}.
  */
 public final class StoreDatabase implements AutoCloseable {
 
@@ -37,7 +38,7 @@ public final class StoreDatabase implements AutoCloseable {
         durable.setWriteConcern(WriteConcern.MAJORITY.withJournal(true));
     }
 
-    /** Creates a client for a program without Spring Boot. Does not wait for the store. */
+    /** Connects a program that runs without Spring Boot. Returns at once, even if MongoDB is unreachable. */
     public static StoreDatabase connect(String url, Duration timeout) {
         ConnectionString address = new ConnectionString(url);
         MongoClientSettings.Builder settings = MongoClientSettings.builder().applyConnectionString(address);
@@ -61,7 +62,10 @@ public final class StoreDatabase implements AutoCloseable {
         return template;
     }
 
-    /** Returns a template whose writes sync themselves and all earlier writes. Each writes about 10 KB to flash. */
+    /**
+     * Returns a template whose writes wait until they and all earlier writes are on disk. Each such write costs about
+     * 10 KB of flash writes.
+     */
     public MongoOperations durable() {
         return durable;
     }

@@ -43,7 +43,7 @@ public final class ProgramStore {
 
     private final Path root;
 
-    /** Refers to the store, whose folders are created on the first write. */
+    /** Creates an instance for AION's home folder. The store's folders are created on the first write. */
     public ProgramStore(Path home) {
         root = home.resolve("programs");
     }
@@ -98,7 +98,9 @@ public final class ProgramStore {
         Files.setLastModifiedTime(manifestFile(id), FileTime.from(Instant.now()));
     }
 
-    /** Returns whether the store has the content. Verifies the hash, and deletes a corrupt file. */
+    /**
+     * Returns whether the store has the file's content. Verifies the hash, and deletes the content if it is corrupt.
+     */
     public boolean has(ProgramFile wanted) throws IOException {
         Path entry = file(wanted.hash());
         if (Files.exists(entry) && ContentHash.of(entry).equals(wanted.hash())) {
@@ -152,7 +154,12 @@ public final class ProgramStore {
         }
     }
 
-    /** Deletes all versions except the given ones and those added or touched after {@code recent}. */
+    /**
+     * Deletes the unused versions, with their manifests and file contents.
+     *
+     * @param ids the versions to keep
+     * @param recent versions that were added or touched after this time are also kept
+     */
     public void sweep(Set<String> ids, Instant recent) throws IOException {
         Set<String> kept = new HashSet<>(ids);
         List<Path> manifests = entries("manifests");

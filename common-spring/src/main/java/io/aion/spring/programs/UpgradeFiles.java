@@ -11,9 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Communicates with {@code package/launcher} through the files in {@code AION_HOME/upgrades}, which that script
- * documents. The launcher runs either the AION of the installed package, which has the id {@code installed}, or a
- * version that the master has sent. It rolls back if that version fails. Without the launcher, there are no upgrades.
+ * Exchanges the state of upgrades with the script {@code package/launcher}, through the files in
+ * {@code AION_HOME/upgrades}. The script documents these files.
+ *
+ * <p>The launcher starts AION on a worker device. It runs either the installed package, whose version ID is
+ * {@code installed}, or a version that the master device has sent. It rolls back if that version fails. Without the
+ * launcher, there are no upgrades.
  */
 public final class UpgradeFiles {
 
@@ -35,10 +38,10 @@ public final class UpgradeFiles {
     }
 
     /**
-     * Returns whether every version to which the launcher may roll back can read a data format, such as
-     * {@code batches}. These versions are the installed package and the last two that reached the master
-     * ({@code proven} and {@code previous}). Each lists its formats in a line {@code formats=}. While the installed
-     * package itself runs, there is nothing to roll back to.
+     * Returns whether every fallback version can read a data format, such as {@code batches}. The launcher may roll
+     * back to the installed package, or to the last two versions that connected to the master. The files {@code proven}
+     * and {@code previous} name those two. Each version lists its formats in a line {@code formats=}. Returns true
+     * while the installed package itself runs, because there is nothing to roll back to.
      */
     public boolean fallbacksRead(String format) {
         if (lines("running").stream().allMatch("installed"::equals)) {
@@ -48,6 +51,7 @@ public final class UpgradeFiles {
                 .flatMap(name -> lines(name).stream())
                 .filter(id -> Files.isDirectory(folder.resolve(id)))
                 .map(id -> id + "/scripts/launcher");
+        // The file "package" lists the formats of the installed package.
         return Stream.concat(Stream.of("package"), unpacked)
                 .allMatch(file ->
                         lines(file).stream().anyMatch(line -> line.startsWith("formats=") && line.contains(format)));
@@ -60,8 +64,8 @@ public final class UpgradeFiles {
     }
 
     /**
-     * Tells the launcher that this version has reached its master. The launcher abandons a new version that does not,
-     * because the master could never replace it.
+     * Tells the launcher that this version has connected to its master. The launcher rolls back a new version that
+     * never connects, because the master could not replace it.
      */
     public void markConnected() {
         Path marker = folder.resolve("connected");
@@ -74,6 +78,7 @@ public final class UpgradeFiles {
         }
     }
 
+    /** Returns the lines of a file in the upgrades folder, or an empty list if the file can't be read. */
     private List<String> lines(String name) {
         try {
             return Files.readAllLines(folder.resolve(name));
