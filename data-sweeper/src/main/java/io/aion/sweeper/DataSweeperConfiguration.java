@@ -118,8 +118,8 @@ public class DataSweeperConfiguration {
     }
 
     /**
-     * Locates the other services in all-in-one, where they share one port. The port is known once the web server has
-     * started.
+     * Provides the addresses of the services that store personal data, for all-in-one mode. There, all services share
+     * one port, which is known once the web server has started.
      */
     @Bean
     PersonalDataService.Addresses keepersBeside(Environment environment) {

@@ -11,19 +11,19 @@ import org.springframework.util.Assert;
  *
  * @param full disk usage, in percent of bytes or inodes, above which the sweeper frees space. The default is 80,
  *     because Kubernetes starts to delete images at 85
- * @param enough disk usage, in percent, at which the sweeper stops freeing space. The default of 70 leaves space for a
- *     while without deleting more than necessary
+ * @param enough disk usage, in percent, at which the sweeper stops freeing space. The default of 70 postpones the next
+ *     sweep without deleting more than necessary
  * @param every interval between checks of the disks and of data-sweeper.yml. The default of 10 s is enough, because
  *     rules give their times in minutes. Free bytes are checked ten times as often, because a small disk can fill
  *     within a minute
- * @param pause minimum pause between two sweeps of a full disk, unless it fills further meanwhile. The default is 30 s,
- *     because some file systems need that long to release the space
+ * @param pause minimum pause between two sweeps of a full disk. The pause ends early if the disk fills further. The
+ *     default is 30 s, because some file systems need that long to release the space
  * @param grace age below which no file is deleted. The default of 1 min is longer than it takes to write a file and
  *     send its kanban
  * @param payloadKeep age below which no payload file is deleted, because a queued kanban may refer to it. The default
  *     of 7 days is the largest {@code AION_PAYLOAD_KEEP}
- * @param sweeper the port of the original data-sweeper
- * @param erase erasure of personal data
+ * @param sweeper settings of the port for clients of the original data-sweeper
+ * @param erase settings for erasing personal data
  */
 @ConfigurationProperties("aion.data-sweeper")
 public record DataSweeperProperties(

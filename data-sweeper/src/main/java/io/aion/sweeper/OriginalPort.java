@@ -14,7 +14,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Opens the port of aion-core's data-sweeper. This port serves only {@code /sweeper}. */
+/**
+ * Opens the additional HTTP port on which programs written for aion-core, the original AION, call the data-sweeper.
+ * This port serves only {@code /sweeper}.
+ */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBooleanProperty("aion.data-sweeper.sweeper.enabled")
 class OriginalPort {

@@ -125,7 +125,11 @@ public final class ErasureController {
         }
     }
 
-    /** The number of restarted erasures. */
+    /**
+     * The response to a restart of all erasures.
+     *
+     * @param erasures the number of restarted erasures
+     */
     record Begun(int erasures) {}
 
     /** Repeats all erasures, for use after a restored backup has brought erased data back. */

@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
-/** Implements the HTTP API of aion-core's data-sweeper. */
+/** Implements the HTTP API of the data-sweeper of aion-core, the original AION. */
 @RestController
 public final class OriginalController {
 

@@ -105,6 +105,7 @@ public final class SweepController {
      */
     record Kept(String path) {}
 
+    /** Adds or removes a protected path, and returns the normalized path. */
     private interface Change {
         String apply() throws KeptPathException, IOException;
     }

@@ -7,17 +7,17 @@ import java.util.Objects;
  *
  * @param files number of files
  * @param bytes total size of these files
- * @param kanban entries of the kanban log
- * @param parked kanban in {@code dead} and {@code unrouted}
- * @param statics static kanban
- * @param lines log lines
- * @param states entries in the states of rules
+ * @param kanban number of entries of the kanban log
+ * @param parked number of kanban in the queues {@code dead} and {@code unrouted}
+ * @param statics number of static kanban (values stored under a topic)
+ * @param lines number of log lines
+ * @param states number of entries in the stored states of rules, such as alarms
  */
 public record ErasedCounts(long files, long bytes, long kanban, long parked, long statics, long lines, Long states) {
 
     static final ErasedCounts NOTHING = new ErasedCounts(0, 0, 0, 0, 0, 0, 0L);
 
-    /** Erasures that an earlier release has stored lack {@code states}. */
+    /** Defaults {@code states} to 0, because erasures stored by an earlier release lack that field. */
     public ErasedCounts {
         states = Objects.requireNonNullElse(states, 0L);
     }

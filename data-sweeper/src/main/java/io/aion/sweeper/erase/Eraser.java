@@ -41,7 +41,7 @@ public final class Eraser implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Eraser.class);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    /** The initial retry delay. The delay grows with the age of the request, up to {@link #MAX_RETRY}. */
+    /** The initial retry delay. Later, the delay is a quarter of the request's age, up to {@link #MAX_RETRY}. */
     private static final Duration MIN_RETRY = Duration.ofMinutes(1);
 
     private static final Duration MAX_RETRY = Duration.ofHours(1);
@@ -253,7 +253,8 @@ public final class Eraser implements AutoCloseable {
                     attempt(erasure, false);
                 }
             }
-            // RabbitMQ drops old log entries only when a segment is full, so fill the current segment once a day.
+            // RabbitMQ's log stream may still hold erased data. RabbitMQ drops old messages only when a segment of the
+            // stream is full, so fill the current segment once a day.
             padding.padIfDue(erasures, retention, clock.instant());
             notices.listen(notice -> executor.execute(() -> onNotice(notice)));
         } catch (IOException | RuntimeException e) {
@@ -272,7 +273,7 @@ public final class Eraser implements AutoCloseable {
         }
         String id = notice.get().erasure();
         try {
-            // Only mark the kanban in the log here. The next attempt erases them.
+            // Only mark the kanban in the log, without removing them (false). The next attempt erases them.
             for (List<Ref> batch : Wanted.batches(notice.get().kanban())) {
                 client.post(
                         PersonalDataService.KANBAN_REPLICATOR,

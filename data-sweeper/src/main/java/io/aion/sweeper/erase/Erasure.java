@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param asked when the erasure was requested
  * @param person the hashed ID of the person
  * @param span the microservice and time range
- * @param devices the devices that received affected kanban and were notified
+ * @param devices the other devices that received affected kanban, and were asked to erase their copies
  * @param gone the amount erased so far
  * @param waits reasons why another attempt is needed; empty once the erasure is complete
  * @param tried time of the last attempt; null before the first
@@ -62,10 +62,10 @@ public record Erasure(
     }
 
     /**
-     * Derives the hash key for one erasure. Other services receive this key, on Kubernetes over a network that others
-     * may read. Each erasure therefore has its own key, which is useless for any other.
+     * Derives the hash key for one erasure. The key is sent to other services, and on Kubernetes it crosses a network
+     * that others may read. Each erasure therefore has its own key, which is useless for other erasures.
      *
-     * @param deviceKey the device's key, which leaves the data-sweeper only for erasures from earlier releases
+     * @param deviceKey the device's secret key. It is itself sent only for erasures that earlier releases created
      */
     static String key(String erasure, String deviceKey) {
         return Person.derivedKey(deviceKey, erasure);
@@ -92,7 +92,7 @@ public record Erasure(
         return new Wanted(subject, span, asked, List.of(), dryRun);
     }
 
-    /** Returns a copy that covers no data later than the date. */
+    /** Returns a copy that covers no data later than the given time. */
     Erasure cappedAt(Instant date) {
         Span cut = span == null ? null : new Span(span.service(), earlier(span.from(), date), earlier(span.to(), date));
         return new Erasure(id, earlier(asked, date), person, cut, devices, gone, waits, tried, done, remains);

@@ -26,9 +26,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * One attempt to carry out an {@link Erasure}, or to count its data in a dry run. A kanban is removed from the log only
- * after its files, so that the next attempt can find the remaining files. Data that cannot be erased now causes a
- * retry.
+ * Makes one attempt to carry out an {@link Erasure}, or to count its data in a dry run. Files are found through the
+ * logged kanban that list them. A kanban therefore stays in the log until its files are deleted. Data that cannot be
+ * erased now causes a retry.
  */
 final class ErasureAttempt {
 
@@ -171,8 +171,9 @@ final class ErasureAttempt {
     }
 
     /**
-     * Erases a batch of logged kanban: first their dead letters and files. Kanban whose files are gone are then
-     * reported to other devices and removed from the log. The others are marked for the next attempt.
+     * Erases a batch of logged kanban. First erases their dead letters and files. If all files of a kanban are gone,
+     * reports the kanban to the other devices and removes it from the log. The remaining kanban are only marked, for
+     * the next attempt.
      */
     private void eraseBatch(List<Item> found) throws IOException {
         remote.eraseParked(wanted.only(found.stream().map(Item::id).toList()));
@@ -194,7 +195,7 @@ final class ErasureAttempt {
 
     /**
      * Marks kanban in the log store as part of this erasure, and removes them if {@code remove} is set. The mark keeps
-     * a kanban from expiring before its files are deleted.
+     * a kanban from expiring before its files are deleted. Returns the number of removed kanban.
      */
     private long markInLog(List<Item> batch, boolean remove) throws IOException {
         return batch.isEmpty()
@@ -209,8 +210,9 @@ final class ErasureAttempt {
     }
 
     /**
-     * Deletes the files that a kanban lists, and returns whether the kanban may now be removed. Leaves its working
-     * folder, which may hold files of other kanban. A file that AION never deletes does not block the removal.
+     * Deletes the files that a kanban lists, and returns whether the kanban may now be removed. Leaves the kanban's
+     * folder ({@code dataPath}), which may hold files of other kanban. A file that AION never deletes does not block
+     * the removal.
      */
     private boolean deleteFiles(Item item) {
         Stream<String> named = item.fileList().isEmpty()
@@ -221,6 +223,7 @@ final class ErasureAttempt {
         long blocked = Stream.concat(named, item.payloads().stream())
                 .filter(path -> !files.erasePath(path))
                 .count();
+        // Report files outside the data folder, where AION deletes nothing.
         files.remains(data.outsideNote(item.dataPath(), item.fileList()));
         return blocked == 0;
     }

@@ -10,7 +10,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 
-/** HTTP client for the services that store personal data. */
+/** Calls the AION services that store personal data, over HTTP. */
 public final class ErasureClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);

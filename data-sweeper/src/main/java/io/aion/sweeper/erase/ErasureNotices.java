@@ -87,7 +87,7 @@ public final class ErasureNotices implements AutoCloseable {
     }
 
     /**
-     * Queues a notice for a device, and returns once it is on disk. Skips a device that no longer has a queue;
+     * Queues a notice for a device, and returns once it is on disk. Does nothing if the device no longer has a queue.
      * {@link #undelivered} reports such devices.
      *
      * @throws IOException if the notice cannot be sent now
@@ -170,6 +170,7 @@ public final class ErasureNotices implements AutoCloseable {
         }
         try (Connection connection = address.factory().newConnection("data-sweeper erasures");
                 Channel channel = connection.createChannel()) {
+            // The queue is durable, not exclusive, and not deleted automatically.
             channel.queueDeclare(Names.ERASURES, true, false, false, Map.of("x-queue-type", "quorum"));
         } catch (IOException | TimeoutException e) {
             log.debug("nobody hears yet what other devices have erased", e);
@@ -197,8 +198,8 @@ public final class ErasureNotices implements AutoCloseable {
     }
 
     /**
-     * Groups kanban by the devices that may have received them. A kanban that names no device counts for all devices,
-     * because the routes may have changed since it was sent.
+     * Groups kanban by the devices that may have received them. A kanban without an explicit target device is listed
+     * under every device, because the routes may have changed since it was sent.
      */
     static Map<String, List<Ref>> byDevice(ServicesFile file, List<Item> kanban) {
         Set<String> all = InstanceRoutes.of(file).devices();

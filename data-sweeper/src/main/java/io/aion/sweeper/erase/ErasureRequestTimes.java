@@ -32,8 +32,8 @@ final class ErasureRequestTimes {
     }
 
     /**
-     * Returns the request time according to the current clock setting. If the clock was ahead at the request, the
-     * stored time would also erase data created after the clock's correction.
+     * Returns the request time, corrected if the clock has been set back since. For example, if the clock was a day
+     * ahead at the request, the stored time would also cover the data of the following day.
      */
     Instant requestTime(Erasure erasure) {
         Instant moment = monotonicTimes.get(erasure.id());

@@ -30,7 +30,9 @@ final class FormerServices {
 
     private static final Logger log = LoggerFactory.getLogger(FormerServices.class);
 
-    /** Limits the file to about 200 kB. The microservices that were removed first are dropped first. */
+    /**
+     * Limits the file to about 200 kB. Beyond the limit, the microservices that were removed longest ago are dropped.
+     */
     private static final int MAX_ENTRIES = 1_000;
 
     private final AtomicFile file;
@@ -72,7 +74,7 @@ final class FormerServices {
     Map<String, PersonalData> update(ServicesFile services, Instant now) {
         List<StoredSettings> stored = read();
         List<StoredSettings> former = former(stored, services)
-                // While the clock is not set, leave the removal time for a later call.
+                // Record the removal time, unless the device's clock is not set yet. A later call records it then.
                 .map(one -> one.gone() != null || now.isBefore(Dates.FIRST)
                         ? one
                         : new StoredSettings(one.service(), one.keepSeconds(), one.folders(), one.metadata(), now))

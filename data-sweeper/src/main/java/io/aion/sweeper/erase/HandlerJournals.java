@@ -33,8 +33,9 @@ import tools.jackson.core.json.JsonFactory;
  * Erases personal data from the journals of microservices. In a journal, AION's client library records a handler's
  * state and output kanban, as one JSON object per line (docs/clients/amqp.md, "The journal").
  *
- * <p>The client needs an output only until it is sent, but leaves it in the file. This class overwrites such outputs in
- * place, because the client may be appending, and would fail if the size of the file changed.
+ * <p>The client needs an output only until the output is sent, but does not remove it from the file. This class
+ * overwrites such outputs in place, because the client may be appending, and would fail if the size of the file
+ * changed.
  *
  * @param data AION's folder {@code Data}
  */
@@ -44,8 +45,9 @@ record HandlerJournals(Path data) {
             JsonFactory.builder().disable(StreamReadFeature.AUTO_CLOSE_SOURCE).build();
 
     /**
-     * Erases all sent outputs from the journals that may hold matching data. Reports handler state that cannot be
-     * erased to {@code remains}.
+     * Erases all sent outputs from the journals that may hold matching data.
+     *
+     * @param remains receives a message for each journal in which matching data may remain
      */
     void erase(Wanted wanted, Consumer<String> remains) {
         String[] names = data.toFile().list();
@@ -72,14 +74,15 @@ record HandlerJournals(Path data) {
         if (!wanted.dryRun()) {
             Files.deleteIfExists(folder.resolve("journal.damaged"));
         }
-        // When a time range is erased, all data counts as matching, whatever its time.
+        // For a person, search for the ID. For a time range, all data counts as matching, whatever its time.
         Predicate<String> matcher =
                 wanted.person() instanceof Person person ? person.new Search()::foundIn : _ -> wanted.span() != null;
         try (FileChannel file = FileChannel.open(folder.resolve("journal"), READ, WRITE, LinkOption.NOFOLLOW_LINKS)) {
             Contents contents = new Contents(matcher);
             contents.read(file);
             if (!wanted.dryRun() && !contents.sent.isEmpty()) {
-                // Sync first: a power cut must not lose the "sent" record of an overwritten output.
+                // Sync before overwriting. If a power cut lost the record that marks an output as sent, the client
+                // would send the overwritten output again.
                 file.force(true);
                 for (Body body : contents.sent) {
                     ByteBuffer text = ByteBuffer.allocate(body.length());
@@ -96,9 +99,9 @@ record HandlerJournals(Path data) {
     }
 
     /**
-     * Overwrites the content of a JSON string so that any mix of old and new bytes is valid, because a client drops all
-     * records after a corrupt one. {@code f} is valid both after a backslash and as a hexadecimal digit. Each character
-     * keeps its length in UTF-8.
+     * Returns filler that replaces the content of a JSON string. Any mix of old and new bytes is valid JSON, because a
+     * write may be interrupted, and a client drops all records after a corrupt one. The filler is {@code f}, which is
+     * valid both after a backslash and as a hexadecimal digit. Each character keeps its length in UTF-8.
      */
     static byte[] blank(byte[] text) {
         byte[] blank = text.clone();
@@ -154,12 +157,13 @@ record HandlerJournals(Path data) {
         }
 
         /**
-         * Handles one string of a journal record. An output's body counts as sent once a later record marks its id as
-         * sent, or reuses that id.
+         * Handles one string of a journal record. A record with outputs has an ID in {@code /unsent/id}. The outputs
+         * count as sent once a later record names that ID in {@code /sent}, or reuses the ID.
          *
          * @param ofRecord collects the bodies of the current record
          */
         private void onString(JsonParser in, List<Body> ofRecord) {
+            // The offset of the string's content, after the opening quote.
             long begin = in.currentTokenLocation().getByteOffset() + 1;
             String text = in.getString();
             String path = in.streamReadContext().pathAsPointer().toString();

@@ -62,8 +62,8 @@ public final class LogCopies {
         try (LogReader reader = new LogReader(address, "data-sweeper oldest copy", READER_SETTINGS);
                 LogSubscription log = reader.open(new Start.Oldest())) {
             List<LogEntry> first = log.next(TIMEOUT);
-            // Third-party senders set no timestamp, so use the first message that has one. If none has, assume 1970,
-            // which is older than any request.
+            // Third-party senders set no timestamp, so use the first message that has one. Without any timestamp,
+            // assume 1970, which is earlier than every erasure request.
             return first.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Micros.toInstant(first.stream()

@@ -38,9 +38,11 @@ final class LogPadding {
     }
 
     /**
-     * Pads the stream if a day has passed, and either a request to erase data is still open or services.yml sets a
-     * retention period for personal data. Skips the padding while the replicator, which copies the stream to the
-     * database, is unavailable, because the stream must not drop unread kanban.
+     * Pads the stream if a day has passed and personal data may be in it. That is the case while an erasure is open, or
+     * if services.yml sets a retention period.
+     *
+     * <p>Does nothing while the kanban-replicator is unavailable. That service copies the stream to the database, and
+     * RabbitMQ must not drop kanban that are not copied yet.
      */
     void padIfDue(Erasures erasures, RetentionEnforcer retention, Instant now) throws InterruptedException {
         boolean due = marker.modified()
@@ -51,12 +53,14 @@ final class LogPadding {
             return;
         }
         try {
-            // The replicator records which kanban each request has erased. Let it delete the records of completed
-            // requests. The call also tests that the replicator is available: if it throws, nothing is padded.
+            // The replicator records which kanban each erasure has removed. Let it delete these records for all
+            // erasures that are no longer open. The call also tests that the replicator is available: if it throws,
+            // nothing is padded.
             client.post(PersonalDataService.KANBAN_REPLICATOR, LogCalls.FORGET, open, Erased.class);
             if (!open.isEmpty() || !retention.all().isEmpty()) {
                 copies.pad();
             }
+            // Set the marker's modification time.
             marker.modified(now);
         } catch (IOException e) {
             log.debug("RabbitMQ's log is filled up later", e);

@@ -9,8 +9,9 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * The secret key for hashing the IDs of people. It is never sent to another service. {@code make backup} excludes it,
- * but the encrypted file of {@code aionctl backup} contains it.
+ * Provides the device's secret key for hashing the IDs of people. Other services receive only keys derived from it,
+ * except for erasures that earlier releases created. {@code make backup} excludes the key, but the encrypted file of
+ * {@code aionctl backup} contains it.
  *
  * @param own folder of the data-sweeper's state files
  */

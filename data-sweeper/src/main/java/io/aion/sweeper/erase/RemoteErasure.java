@@ -11,8 +11,8 @@ import java.io.IOException;
 
 /**
  * Asks AION's other services to erase personal data: rule states, parked (dead or unrouted) kanban, static kanban
- * (stored values) and log lines. Each service answers with the number of erased items ({@code gone}), and with the
- * reason why any remain ({@code left}). Those reasons and any failures are collected in {@code reasons}, for a retry.
+ * (stored values) and log lines. Each service answers with the number of erased items ({@link Erased#gone}), and with
+ * the reason why any remain ({@link Erased#left}). Those reasons and any failures are collected, and cause a retry.
  */
 final class RemoteErasure {
 
@@ -51,8 +51,8 @@ final class RemoteErasure {
     }
 
     /**
-     * Erases static kanban, and returns their number. A dry run first lists their files. The kanban stay until these
-     * files are deleted, because a retry could not find the files without them.
+     * Erases static kanban, and returns their number. First finds their files with a dry run, and deletes the files.
+     * The kanban stay until all files are gone, because a retry could not find the files without the kanban.
      */
     private long eraseStatics(Wanted wanted) throws IOException {
         Erased found = post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC, wanted.asDryRun());

@@ -36,7 +36,7 @@ final class RetentionEnforcer {
         this.clock = clock;
     }
 
-    /** Returns the retention status, a {@link Term}, of each microservice that has a retention period. */
+    /** Returns the status of each microservice that has a retention period. */
     List<Term> all() {
         return List.copyOf(statuses.values());
     }
@@ -60,9 +60,8 @@ final class RetentionEnforcer {
     }
 
     /**
-     * Erases one microservice's data that is older than {@code keep}: its files, its logged kanban, the copies in
-     * AION's other services, and the outputs that its client library has recorded in journal files. Returns its new
-     * status.
+     * Erases one microservice's expired data, and returns the new status. This covers its files, its logged kanban, the
+     * copies in AION's other services, and the outputs in its {@linkplain HandlerJournals journals}.
      */
     private Term enforce(String service, PersonalData data, Duration keep) {
         SweepTime now = files.now();
@@ -72,8 +71,8 @@ final class RetentionEnforcer {
             hasFiles[0] = true;
             return now.isOlder(entry.written(), keep.toMillis());
         });
-        // believed() ignores a recent forward jump of the clock, which must not empty the log. oldest() excludes data
-        // that only looks old because the clock was not set.
+        // The range ends at the trusted time minus the retention period, so that a wrong forward jump of the clock does
+        // not empty the log. Its start excludes data that only looks old because the clock was not set.
         Span expired =
                 new Span(service, now.oldest(keep.toMillis()), Instant.ofEpochMilli(now.believed() - keep.toMillis()));
         // Erase the expired kanban from the log, and count them. A failure is recorded as a reason to retry.

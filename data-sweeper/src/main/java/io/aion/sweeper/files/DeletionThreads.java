@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class DeletionThreads implements AutoCloseable {
 
     /**
-     * The number of threads, including the calling thread, which is worker 0. Eight threads deleted twice as fast as
-     * two, but would delay RabbitMQ, which uses the same disk.
+     * The number of threads. The calling thread is one of them, and has the index 0. Eight threads deleted twice as
+     * fast as two, but would delay RabbitMQ, which uses the same disk.
      */
     static final int WORKERS = 2;
     /** The number of entries that a thread claims at once when it reads attributes. */
@@ -27,12 +27,12 @@ final class DeletionThreads implements AutoCloseable {
 
     /** The ratio of pause to working time while the sweep is throttled. */
     private static final long PAUSE_FACTOR = 4;
-    /** The minimum pause in nanoseconds. The kernel cannot time much shorter pauses. */
+    /** The shortest pause. The kernel cannot time much shorter ones. */
     private static final long MIN_PAUSE = 200_000;
 
     private final ExecutorService helpers = Executors.newFixedThreadPool(
             WORKERS - 1, Thread.ofPlatform().daemon().name("data-sweeper-", 1).factory());
-    /** The accumulated pause that the calling thread still owes, in nanoseconds. */
+    /** The accumulated pause that the calling thread has not taken yet. */
     private long pauseDue;
 
     /**
@@ -90,6 +90,7 @@ final class DeletionThreads implements AutoCloseable {
      */
     private void runParallel(int count, int chunk, Task task) {
         AtomicInteger next = new AtomicInteger();
+        // The calling thread works as thread 0. Helpers join in only if each thread gets enough chunks.
         CompletableFuture<?> others = CompletableFuture.allOf(IntStream.range(
                         1, Math.min(WORKERS, count / chunk / MIN_CHUNKS))
                 .mapToObj(worker -> CompletableFuture.runAsync(() -> work(worker, count, chunk, next, task), helpers))

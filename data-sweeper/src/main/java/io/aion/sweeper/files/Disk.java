@@ -34,12 +34,13 @@ public final class Disk {
     public Usage bytesOnly() {
         File disk = folder.toFile();
         long available = disk.getUsableSpace();
+        // The total excludes the blocks that are reserved for root.
         return new Usage(disk.getTotalSpace() - disk.getFreeSpace() + available, available, 0, 0);
     }
 
     /**
-     * Returns the total and free inodes, or zeros if unknown. Java has no API for them. Without native calls, this runs
-     * {@code stat}, which also works on a full disk.
+     * Returns the total and the free number of inodes, or two zeros if they are unknown. Java has no API for them. If
+     * native calls are unavailable, this method runs the {@code stat} command, which works even on a full disk.
      */
     private long[] inodes() {
         if (inodesUnknown) {

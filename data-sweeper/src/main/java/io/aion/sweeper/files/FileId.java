@@ -13,7 +13,9 @@ public record FileId(long device, long inode) {
     private static final String DEVICE = "(dev=";
     private static final String INODE = ",ino=";
 
-    /** Parses the file key, because Java exposes device and inode only in its string form. */
+    /**
+     * Parses the file key, such as {@code (dev=803,ino=42)}. Java exposes device and inode only in this string form.
+     */
     static FileId of(BasicFileAttributes attributes) {
         String key = String.valueOf(attributes.fileKey());
         int middle = key.indexOf(INODE);

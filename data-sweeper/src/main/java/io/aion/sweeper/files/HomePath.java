@@ -25,6 +25,7 @@ public final class HomePath {
         Path result = Path.of(path).normalize();
         if (result.isAbsolute()) {
             Path real = real(home);
+            // The path may start with the home as configured, or with the home's links resolved.
             result = result.startsWith(home)
                     ? home.relativize(result)
                     : result.startsWith(real) ? real.relativize(result) : result;

@@ -52,7 +52,7 @@ public final class KeptFiles {
     }
 
     private Snapshot read() throws IOException {
-        // Read the date first, so that a concurrent change causes another reload.
+        // Read the modification time first, so that a concurrent change causes another reload.
         Optional<Instant> date = file.modified();
         return new Snapshot(
                 date,
@@ -85,8 +85,8 @@ public final class KeptFiles {
     }
 
     /**
-     * Returns whether a folder or one of its ancestors is protected. A call for a top-level folder reloads the list, so
-     * every walk starts with the current list.
+     * Returns whether a folder or one of its ancestors is protected. For a top-level folder such as {@code Data}, first
+     * reloads the list, so that every directory walk starts with the current list.
      */
     public boolean protectsFolder(String path) {
         String folder = UnicodeNames.composed(path);
@@ -102,7 +102,7 @@ public final class KeptFiles {
         return false;
     }
 
-    /** Returns the {@linkplain UnicodeNames composed} names of the protected entries directly in a folder. */
+    /** Returns the names of the protected entries directly in a folder, in Unicode's composed form (NFC). */
     public Set<String> namesIn(String folder) {
         Set<String> kept = snapshot.composed();
         String prefix = UnicodeNames.composed(folder) + "/";

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * microservice instance, such as {@code Data/camera_1}, may be a link. Its subfolders {@code received} and
  * {@code payload} may be links or mounts. The sweeper follows no other link and enters no other mount.
  *
- * <p>Folders that overlap are skipped, because a file with two paths could be needed under the other path.
+ * <p>Folders that overlap are skipped. A file in both would have two paths, and a sweep could delete it under one path
+ * while a kanban needs it under the other.
  *
  * @param targets the real path of each swept folder, by its path relative to AION's home
  * @param refusals the reason for each skipped folder, for display
@@ -37,8 +38,8 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> refus
                 folder(home.resolve(instance)).ifPresent(target -> found.put(instance, target));
             }
         }
-        // Classify the instance folders before their subfolders. A subfolder that links into another instance is then
-        // skipped alone, and that instance is still swept.
+        // Classify the instance folders before their subfolders. If a subfolder links into another instance's folder,
+        // only that subfolder is then skipped, and the other instance is still swept.
         result.classify(home, found);
         for (String instance : instances) {
             if (!result.refusals.containsKey(instance)) {
@@ -78,6 +79,7 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> refus
         }
     }
 
+    /** Adds each candidate that is not classified yet to either the swept or the skipped folders. */
     private void classify(Path home, Map<String, Path> found) {
         found.forEach((name, target) -> {
             if (!targets.containsKey(name) && !refusals.containsKey(name)) {
@@ -88,15 +90,15 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> refus
     }
 
     /**
-     * Returns the reason for skipping a folder: its target overlaps with AION's own folders or with another linked
-     * folder.
+     * Returns the reason for skipping a folder, or empty if it can be swept. A folder is skipped if its target overlaps
+     * with AION's own folders or with another linked folder.
      */
     private static Optional<String> refusal(Path home, String name, Path target, Map<String, Path> found) {
         boolean link = Files.isSymbolicLink(home.resolve(name));
         String overlaps = link ? "it is a link to " + target + ", which overlaps with " : "its mount overlaps with ";
         String advice = link ? "; link it to a folder of its own" : "; mount a folder of its own";
-        // Only a link is compared with the folders around it. A mount always lies inside Data, or inside the target of
-        // its instance's link.
+        // Compare only links with AION's own folders and with their instance's folder. A mount always overlaps with
+        // these, because it lies inside them.
         if (link
                 && Stream.of("", RuleScope.DATA, RuleSet.RUN, "config", "secrets")
                         .flatMap(own -> real(home.resolve(own)).stream())
@@ -152,8 +154,8 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> refus
     }
 
     /**
-     * Returns the path at which a walk of the folder starts. For a link, this is the validated target, even if the link
-     * has changed since.
+     * Returns the path at which a walk of the folder starts. For a link, this is the target that {@link #scan} checked,
+     * even if the link has changed since.
      */
     public Path root(Path home, String folder) {
         return targets.getOrDefault(folder, home.resolve(folder));

@@ -115,7 +115,10 @@ final class LinuxCalls {
         }
     }
 
-    /** Opens a folder. Returns a negative number on failure, which includes a link unless {@code follow} is set. */
+    /**
+     * Opens a folder, and returns its file descriptor, or a negative number on failure. Opening a link fails unless
+     * {@code follow} is set.
+     */
     static int open(MemorySegment error, int folder, long name, boolean follow) {
         int flags = O_CLOEXEC | Calls.O_DIRECTORY | (follow ? 0 : Calls.O_NOFOLLOW);
         try {
@@ -165,7 +168,7 @@ final class LinuxCalls {
             return;
         }
         try (Arena arena = Arena.ofConfined()) {
-            // On Linux, process ID 0 means the calling thread.
+            // The arguments are PRIO_PROCESS (0) and the process ID 0, which on Linux means the calling thread.
             int unused = (int) Calls.SETPRIORITY.invokeExact(arena.allocate(ERROR), 0, 0, NICE);
         } catch (Throwable e) {
             throw unexpected(e);

@@ -9,12 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * An {@link OpenFolder} that uses Linux system calls: one per thousand names, one to read a file's attributes, and one
- * to delete it. Unlike {@link JavaFolder}, it gets the allocated size of a sparse file from {@code statx}. It also
- * needs less processor time per file (6.0 instead of 7.3 µs, with 50,000 files on two busy cores).
+ * An {@link OpenFolder} that calls Linux directly. It needs one system call to list about a thousand names, one to read
+ * a file's attributes, and one to delete a file. Unlike {@link JavaFolder}, it gets the allocated size of a sparse file
+ * from {@code statx}. It also needs less processor time per file (6.0 instead of 7.3 µs, with 50,000 files on two busy
+ * cores).
  *
- * <p>An {@code index} selects an entry of the current batch. A {@code worker} is the number of a thread, each of which
- * has its own buffers. The thread that walks the tree is worker 0.
+ * <p>An {@code index} selects an entry of the current batch. Each thread has its own buffers, selected by the thread's
+ * number. The thread that walks the tree has the number 0.
  */
 final class LinuxFolder implements OpenFolder {
 
@@ -66,6 +67,7 @@ final class LinuxFolder implements OpenFolder {
         LinuxMemory memory = new LinuxMemory();
         Part part = memory.acquire();
         byte[] name = path.toString().getBytes(LinuxCalls.NAME_CHARSET);
+        // Pass the path as a zero-terminated string, in the buffer for entry names.
         part.names.asSlice(0, name.length).copyFrom(MemorySegment.ofArray(name));
         part.names.set(ValueLayout.JAVA_BYTE, name.length, (byte) 0);
         int opened = LinuxCalls.open(part.error(0), AT_FDCWD, part.address(0), true);
@@ -169,6 +171,7 @@ final class LinuxFolder implements OpenFolder {
     public void copyTo(int index, TreeWalker.Entry entry) throws IOException {
         check(index);
         TreeWalker.Kind kind = switch (part.modes[index] & S_IFMT) {
+            // The two literals are S_IFREG and S_IFLNK.
             case S_IFDIR -> TreeWalker.Kind.FOLDER;
             case 0x8000 -> TreeWalker.Kind.FILE;
             case 0xa000 -> TreeWalker.Kind.LINK;
@@ -186,6 +189,7 @@ final class LinuxFolder implements OpenFolder {
         return new FileId(part.devices[index], part.inodes[index]);
     }
 
+    /** Reads a {@code statx_timestamp} (seconds and nanoseconds) as epoch milliseconds. */
     private static long millis(ByteBuffer stat, int at) {
         return stat.getLong(at) * 1_000 + stat.getInt(at + Long.BYTES) / 1_000_000;
     }

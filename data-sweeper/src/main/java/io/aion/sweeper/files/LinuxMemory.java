@@ -28,7 +28,9 @@ final class LinuxMemory {
     static final class Part {
         /** The current batch of directory entries. */
         final MemorySegment names;
-        /** A view of {@link #names}. With only the C1 compiler, a buffer is faster to read than a segment. */
+        /**
+         * A view of {@link #names}. If the JVM uses only its C1 compiler, a buffer is faster to read than a segment.
+         */
         final ByteBuffer view;
         /** The offset of each entry's name in {@link #names}. */
         final int[] offsets = new int[MAX_ENTRIES];
@@ -56,8 +58,9 @@ final class LinuxMemory {
         }
 
         /**
-         * Detaches the memory from its arena. Java counts the native calls that use a shared arena, and the threads would contend for that
-         * counter. This is safe because no call follows {@link LinuxMemory#close}.
+         * Returns the same memory without its tie to the arena. Java counts the running native calls that use a shared
+         * arena, and the threads would contend for that counter. This is safe because no call follows
+         * {@link LinuxMemory#close}.
          */
         private static MemorySegment unguarded(MemorySegment memory) {
             return MemorySegment.ofAddress(memory.address()).reinterpret(memory.byteSize());

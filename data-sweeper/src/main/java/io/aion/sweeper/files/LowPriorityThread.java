@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** Runs work on a thread with low priority, so that kanban do not wait for it. */
+/** Runs work on a thread with low priority, so that the work does not delay the delivery of kanban. */
 public final class LowPriorityThread {
 
     private LowPriorityThread() {}

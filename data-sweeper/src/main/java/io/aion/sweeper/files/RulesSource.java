@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Provides the current rules of {@code data-sweeper.yml}. A missing file means no rules. */
+/**
+ * Provides the current rules of {@code data-sweeper.yml}. A missing file means no rules. While the file has an error,
+ * the last valid rules stay in effect.
+ */
 public final class RulesSource {
 
     private record Content(List<SweepRule> rules, Optional<Database> database) {}

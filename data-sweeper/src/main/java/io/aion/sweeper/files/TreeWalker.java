@@ -20,11 +20,14 @@ public final class TreeWalker<F> {
     /** Limits the depth, because each level holds a file descriptor. */
     private static final int MAX_DEPTH = 100;
     /**
-     * The number of files deleted per batch. It is small, so that deletion follows soon after the check that a file is
-     * unused.
+     * The number of files deleted per batch. It is small, so that a file is deleted soon after the visitor has checked
+     * that it is unused.
      */
     private static final int DELETE_BATCH = 128;
-    /** The number of entries whose attributes are read ahead. It is small, so that they are still current. */
+    /**
+     * The number of entries whose attributes are read ahead. It is small, so that the attributes are still current when
+     * the visitor sees them.
+     */
     private static final int STAT_BATCH = 256;
     /** Replaces both batch sizes while the walk is throttled. */
     private static final int THROTTLED_BATCH = 8;
@@ -48,8 +51,8 @@ public final class TreeWalker<F> {
         F enter(String folder);
 
         /**
-         * Returns the only entry names to visit, or an empty list for all. This avoids listing a folder with a million
-         * entries.
+         * Returns the names of the entries to visit, or an empty list to visit all. Naming them avoids listing a folder
+         * that may have a million entries.
          */
         List<String> onlyNames(F folder);
 
@@ -96,7 +99,7 @@ public final class TreeWalker<F> {
         OTHER
     }
 
-    /** An entry of an open folder. */
+    /** An entry of an open folder. Times are in epoch milliseconds. */
     public static final class Entry {
         private final OpenFolder folder;
         /** The entry's index in the folder's current batch. */
@@ -295,7 +298,7 @@ public final class TreeWalker<F> {
             return null;
         }
         try (OpenFolder folder = parent.open(child.place())) {
-            // Leave a folder that was replaced after it was listed to the next sweep.
+            // Skip a folder that was replaced after it was listed. The next sweep visits it.
             if (folder.id().equals(child.id())) {
                 return visitFolder(folder, path, depth, threads);
             }

@@ -1,8 +1,8 @@
 package io.aion.sweeper.rules;
 
 /**
- * A cutoff time that separates the oldest files from the rest. Of the files with exactly that time, it selects only as
- * many as are still needed, in the order of the calls.
+ * A cutoff time that separates the oldest files from the rest. Several files may have exactly the cutoff time. Of
+ * these, the cutoff selects only as many as are still needed, in the order of the calls to {@link #selects}.
  */
 final class AgeCutoff {
 

@@ -17,8 +17,8 @@ public final class DiskTrend {
     /** The minimum number of samples for an estimate. */
     private static final int MIN_SAMPLES = 16;
     /**
-     * The number of consecutive samples above the limit that show that sweeps do not help. A large sweep takes a few
-     * minutes.
+     * A disk counts as staying full after this many consecutive samples above the limit. Fewer would not do, because a
+     * large sweep takes a few minutes to free space.
      */
     private static final int FULL_SAMPLES = 6;
     /** Estimates beyond a year are not meaningful. */
@@ -57,7 +57,10 @@ public final class DiskTrend {
                         .allMatch(sample -> sample.usage().fullest() > limit);
     }
 
-    /** Extrapolates only if free space fell in each third of the period, so that one large copy is not a trend. */
+    /**
+     * Returns the hours until a resource runs out, or infinity without a trend. There is a trend only if the free
+     * amount fell in each third of the period, so that one large copy does not count.
+     */
     private double hours(ToLongFunction<Usage> free) {
         int last = samples.size() - 1;
         if (last + 1 < MIN_SAMPLES) {
@@ -73,6 +76,7 @@ public final class DiskTrend {
         }
         Duration elapsed =
                 Duration.between(samples.getFirst().at(), samples.get(last).at());
+        // Divide the current free amount by the consumption per hour.
         return left[3] * (elapsed.toMillis() / 3_600_000.0) / (left[0] - left[3]);
     }
 }

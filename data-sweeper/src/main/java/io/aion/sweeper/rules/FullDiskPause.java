@@ -8,7 +8,10 @@ import java.time.Instant;
  */
 public final class FullDiskPause {
 
-    /** The rise, in percent of the disk, that ends the pause. It avoids constant sweeps when nothing may be deleted. */
+    /**
+     * The rise in disk usage, in percentage points, that ends the pause. If any rise did, a disk on which nothing may
+     * be deleted would be swept constantly.
+     */
     private static final double MAX_RISE = 1;
 
     private Instant end = Instant.MIN;

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * rules.
  *
  * <p>A sweep deletes old files. A target (an entry of {@code sweepTargets}) says which files to delete at which age. An
- * exception (an entry of {@code ignoreMicroservices}) protects files. {@code sweepSettings} schedules the sweeps at an
+ * exclusion (an entry of {@code ignoreMicroservices}) protects files. {@code sweepSettings} schedules the sweeps at an
  * interval, or at a time of day ("alarm").
  */
 final class OriginalKeys {
@@ -43,9 +43,10 @@ final class OriginalKeys {
 
     private static final int MAX_ITEMS = 100;
     private static final long MAX_MILLIS = Duration.ofDays(36_500).toMillis();
-    private static final long CHECK_INTERVAL = 600_000; // the default, in milliseconds
+    private static final long CHECK_INTERVAL = 600_000;
     private static final LocalTime MIDNIGHT = LocalTime.MIDNIGHT;
 
+    // The formats of the values. A text has a regular expression, a maximum length, a description and an example.
     private static final Text NAME = new Text(TextRule.of("[^\\u0000]+", 255, "a name", "image"));
     private static final Text SUFFIX = new Text(TextRule.of("[^/*?\\u0000]+", 255, "the end of a file's name", "jpg")
             .withReason(text -> text.matches(".*[*?].*") ? "has a '*' or '?', but is only the end of a name" : ""));
@@ -58,6 +59,7 @@ final class OriginalKeys {
             "a time of day in hours, minutes and seconds",
             "'02:30:00'"));
 
+    // The groups of keys. Their last argument makes an unknown key an error.
     private static final Group TARGET = new Group(
             "an entry of " + TARGETS,
             List.of(
@@ -109,12 +111,13 @@ final class OriginalKeys {
     }
 
     /**
-     * Detects whether {@code sweepSettings} is a list or a mapping in this file. aion-core reads a list with one entry,
-     * but its manual shows a mapping.
+     * Returns the shape that {@code sweepSettings} has in this file: a list or a mapping. aion-core reads a list with
+     * one entry, but its manual shows a mapping.
      */
     static Shape settings(byte[] content) {
         String text = new String(TextEncoding.toUtf8(content), StandardCharsets.UTF_8);
         Matcher key = SETTINGS_KEY.matcher(text);
+        // The value is a list if its first line, without comments, starts with '-' or '['.
         boolean list = key.find()
                 && text.substring(key.end())
                         .lines()
@@ -127,9 +130,9 @@ final class OriginalKeys {
     }
 
     /**
-     * Returns the key definitions.
+     * Returns the definitions of the top-level keys.
      *
-     * @param settings see {@link #settings}
+     * @param settings the shape of {@code sweepSettings} in this file
      */
     static List<Key> keys(Shape settings) {
         return List.of(
@@ -197,6 +200,7 @@ final class OriginalKeys {
                                 + text(target, "name").orElse(""),
                         new RuleScope.Folder(RuleScope.DATA),
                         NamePattern.ofSuffixes("", endings(target)),
+                        // A target has only an age limit. It is never a dry run, and has no whenFull.
                         new SweepRule.Limits(integer(target, "interval", 0), SweepRule.NONE, SweepRule.NONE, 0, false),
                         grace,
                         false,

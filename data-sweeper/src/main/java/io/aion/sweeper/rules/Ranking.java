@@ -4,8 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the cutoff time below which the oldest files add up to a {@link Goal}, in constant memory. In each pass, the
- * caller passes every file to {@link #add} and then calls {@link #narrow}, until {@link #isDone} is true.
+ * Finds a cutoff time, so that the files before it add up to a {@link Goal}. Memory use is constant, but the search may
+ * take several passes over the files. In each pass, the caller passes every file to {@link #add} and then calls
+ * {@link #narrow}. It repeats this until {@link #isDone} is true.
  *
  * <p>A pass counts the files in a histogram by time. The next pass subdivides the bin that contains the cutoff, down to
  * one millisecond if necessary.
@@ -20,10 +21,11 @@ final class Ranking {
 
     private final int[] files = new int[BINS];
     private final long[] bytes = new long[BINS];
-    /** The histogram starts at the time {@link #from}, and each bin is {@code 1 << shift} milliseconds wide. */
+    /** The histogram starts at {@link #from}, and each bin is 2<sup>{@link #shift}</sup> milliseconds wide. */
     private int shift = TIME_BITS - BITS;
 
     private long from;
+    /** The totals of the files before the histogram's range. */
     private long earlierFiles;
     private long earlierBytes;
     private @Nullable AgeCutoff cutoff;
@@ -73,8 +75,8 @@ final class Ranking {
     }
 
     /**
-     * Sums the bins, oldest first, until the goal is met. Returns null after narrowing the range to a bin that needs
-     * another pass.
+     * Sums the bins, oldest first, until the goal is met. If the cutoff lies within a bin that is wider than a
+     * millisecond, narrows the range to that bin and returns null.
      */
     private @Nullable AgeCutoff findCutoff(Goal goal) {
         long count = earlierFiles;

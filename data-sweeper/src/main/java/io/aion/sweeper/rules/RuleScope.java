@@ -1,8 +1,8 @@
 package io.aion.sweeper.rules;
 
 /**
- * The folders to which a rule applies. Paths are relative to AION's home, such as {@code Data/camera_1}, and
- * {@linkplain UnicodeNames composed}.
+ * The folders to which a deletion rule applies. Paths are relative to AION's home, such as {@code Data/camera_1}, and
+ * are in Unicode's composed form (NFC).
  */
 public sealed interface RuleScope {
 

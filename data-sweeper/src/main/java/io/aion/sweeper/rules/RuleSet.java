@@ -50,7 +50,8 @@ public final class RuleSet {
      *
      * @param rules indexes of the rules that may match its files, in order
      * @param below indexes of the rules that may match files in its subfolders
-     * @param needed whether AION itself needs the files that none of these rules matches
+     * @param needed whether the folder is AION's own, so that its files are needed unless one of these rules matches
+     *     them
      */
     public record FolderRules(List<Integer> rules, List<Integer> below, boolean needed) {
         private static final FolderRules NEEDED = new FolderRules(List.of(), List.of(), true);
@@ -89,9 +90,9 @@ public final class RuleSet {
      *
      * @param recursive whether to include subfolders
      * @param except names of the files to keep
-     * @param userRules the user's rules, of which only those that {@linkplain SweepRule#protects protect} files apply
-     * @param payloadKeep see {@link #RuleSet}
-     * @param grace see {@link #RuleSet}
+     * @param userRules the user's rules. Only those that {@linkplain SweepRule#protects protect} files are included
+     * @param payloadKeep age below which a kanban may still need a payload file
+     * @param grace age below which a file may still be incomplete
      */
     public static RuleSet emptying(
             String folder,
@@ -101,6 +102,7 @@ public final class RuleSet {
             Duration payloadKeep,
             Duration grace) {
         RuleScope scope = recursive ? new RuleScope.Folder(folder) : new RuleScope.SingleFolder(folder);
+        // A maximum age of 0 deletes every file that has reached the minimum age.
         SweepRule.Limits keepNothing = new SweepRule.Limits(0, SweepRule.NONE, SweepRule.NONE, 0, false);
         SweepSchedule once = new SweepSchedule.Every(Duration.ZERO);
         List<SweepRule> rules =
@@ -174,14 +176,17 @@ public final class RuleSet {
                 && KANBAN_FOLDER.matcher(parts[3]).matches();
     }
 
-    /** Returns whether the rule deletes only files that no queued kanban can need: expired payloads and old output. */
+    /**
+     * Returns whether the rule's files are older than any queued kanban that could need them. This is true for the
+     * built-in rules for payload files and for rotated output logs.
+     */
     public boolean outlivesKanban(int rule) {
         return rule == firstBuiltIn || rule == firstBuiltIn + 1;
     }
 
     /**
-     * Returns the subfolders of {@code Data/INSTANCE} that the given rules apply to, or an empty list for all. The rule
-     * for output logs is never among the given ones, because it applies only in {@code run}.
+     * Returns the subfolders of {@code Data/INSTANCE} to which the given rules apply, or an empty list for all
+     * subfolders. The caller never passes the rule for output logs, because that rule applies only in {@code run}.
      */
     public List<String> subfoldersFor(List<Integer> due) {
         return due.stream().allMatch(rule -> rule >= firstBuiltIn)

@@ -68,8 +68,9 @@ public final class RulesFile {
     private static final WholeNumber FILES = new WholeNumber(0, 1_000_000_000, "it is a number of files");
 
     /**
-     * The keys of a rule. Each has a name, a format, a default, a description, and wrong names for which it is
-     * suggested.
+     * The keys of a rule. The arguments of {@code Key.of} are the name, format, default and description. Any further
+     * arguments are wrong names that users may try; the error message then suggests the right key. The final
+     * {@code true} makes an unknown key an error.
      */
     private static final Group RULE = new Group(
             "a rule",
@@ -184,7 +185,8 @@ public final class RulesFile {
     private static void check(Fields file, Faults faults) {
         OriginalKeys.check(file, faults);
         for (Fields rule : groups(file, "rules")) {
-            // Only warn: earlier releases accepted blank keys, and the rest of the file may protect data.
+            // A key without a value is only a warning. Earlier releases accepted such keys, and an error would disable
+            // the whole file, including its entries that protect data.
             rule.empty()
                     .forEach((key, at) -> faults.warning(
                             at,
@@ -222,8 +224,8 @@ public final class RulesFile {
                 .orElseGet(() -> new RuleScope.Folder(folder.replaceFirst("/$", "")));
         NamePattern pattern = text(fields, "pattern").map(NamePattern::of).orElse(NamePattern.ALL);
         String where = service.map(name -> "service " + name).orElse(folder);
-        // AION does not record the uses of a file shortly after it was written. Add that period, so that no file is
-        // deleted too early.
+        // AION does not record the uses of a file during a grace period after its write. Add that period to the limit,
+        // so that no file is deleted too early.
         long unusedFor = amount(fields, "unusedFor", text -> millis(text) + SweepRule.USE_GRACE_MILLIS);
         return new SweepRule(
                 "line " + fields.at().line() + ": " + where + (pattern.matchesAll() ? "" : " " + pattern.text()),

@@ -1,6 +1,6 @@
 package io.aion.sweeper.rules;
 
-/** The bytes and inodes that a sweep must free on a full disk. */
+/** The bytes and the number of files (inodes) that a sweep must free on a full disk. */
 public record SpaceToFree(long bytes, long files) {
 
     /** The disk has enough free space. */

@@ -10,11 +10,13 @@ import org.jspecify.annotations.Nullable;
  * Decides which files to delete, in constant memory. While {@link #needsPass()} is true, the caller passes every file
  * to {@link #count} and then calls {@link #endPass()}. After that, {@link #decide} returns the verdict for each file.
  *
- * <p>The first passes find each rule's cutoffs, the times that separate its oldest files from the rest. If the disk is
- * full, further passes find one more cutoff across all rules, which frees the missing space. A cutoff may take several
- * passes, because its {@link Ranking} keeps only a histogram of the times, which each pass refines.
+ * <p>A cutoff is a time that separates the oldest files from the rest. The first passes find the cutoffs for each
+ * rule's count and size limits. If the disk is full, further passes find one more cutoff across all rules. Deleting the
+ * files before that cutoff frees the missing space. A cutoff may take several passes, because its {@link Ranking} keeps
+ * only a histogram of the times, which each pass refines.
  *
- * <p>The parameter {@code written} is the time from which a file's age counts, in epoch milliseconds.
+ * <p>A file's age counts from its write or from its last use, depending on the rule. Callers pass that time in epoch
+ * milliseconds.
  */
 public final class SweepDecision {
 
@@ -97,7 +99,7 @@ public final class SweepDecision {
         return rules.get(rule).surelyStays(written);
     }
 
-    /** Returns whether the date is beyond the rule's maximum age. */
+    /** Returns whether a file with this timestamp exceeds the rule's maximum age. */
     public boolean isExpired(int rule, long date) {
         return now.isOlder(date, rules.get(rule).rule.limits().olderThan());
     }
@@ -110,8 +112,9 @@ public final class SweepDecision {
     /**
      * Returns the verdict for a file.
      *
-     * @param builtIn the built-in rule that may delete the file on a full disk although {@code rule} would leave it; equal
-     *     to {@code rule} if there is none
+     * @param rule the first rule that matches the file
+     * @param builtIn the folder's built-in rule, which may delete the file on a full disk even if the matching rule
+     *     keeps it. Pass the matching rule again if there is no built-in rule
      */
     public FileVerdict decide(int rule, int builtIn, long written, long bytes) {
         RuleStatistics stats = rules.get(rule);
@@ -123,9 +126,9 @@ public final class SweepDecision {
     }
 
     /**
-     * Returns whether a file may be deleted on a full disk, which the verdict {@code ROOM} expresses. The built-in rule
-     * decides if the file is {@code WITHIN} the limits of its own rule, or if that rule is a dry run. A file that
-     * {@code keepLast} protects ({@code LAST}) always stays.
+     * Returns whether a file may be deleted on a full disk. A rule allows this with the verdict
+     * {@link FileVerdict#ROOM}. The built-in rule decides instead if the file is within the limits of its own rule, or
+     * if that rule is a dry run. A file that {@code keepLast} protects always stays.
      */
     private static boolean mayFreeSpace(
             RuleStatistics stats, FileVerdict verdict, RuleStatistics builtIn, long written, long bytes) {
@@ -140,7 +143,7 @@ public final class SweepDecision {
         return (bytes + BLOCK - 1) / BLOCK * BLOCK;
     }
 
-    /** A rule with the statistics of its files. */
+    /** A rule with the totals and cutoffs of its files. */
     private final class RuleStatistics {
         private final SweepRule rule;
         private final boolean due;

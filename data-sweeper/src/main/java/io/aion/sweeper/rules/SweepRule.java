@@ -25,12 +25,11 @@ public record SweepRule(
         SweepSchedule turn,
         boolean dryRun) {
 
-    /** No limit. */
     public static final long NONE = Long.MAX_VALUE;
 
     /**
-     * The time after a write, in milliseconds, during which every file counts as used. Most uses fall within this time,
-     * and so need not be recorded. A use means that a kanban refers to the file. Uses matter for the setting
+     * The grace period after a file's write, during which the file counts as used. A file is used when a kanban refers
+     * to it. Most uses fall within this period, so AION does not need to record them. Uses matter for the setting
      * {@code unusedFor}, which deletes files that have not been used for a given time.
      */
     public static final long USE_GRACE_MILLIS = Duration.ofMinutes(10).toMillis();
@@ -59,15 +58,15 @@ public record SweepRule(
     }
 
     /**
-     * The retention limits of a rule.
+     * The retention limits of a rule. An unset maximum is {@link #NONE}.
      *
-     * @param olderThan the maximum age in milliseconds
+     * @param olderThan the maximum age
      * @param maxFiles the maximum number of files; the oldest are deleted first
      * @param maxBytes the maximum total size; the oldest files are deleted first
      * @param keepLast the number of newest files that are always kept
-     * @param byUse whether the rule has {@code unusedFor}. If so, {@code olderThan} is that time plus
-     *     {@link #USE_GRACE_MILLIS}, to allow for unrecorded uses just after the write. A recorded use needs no such
-     *     allowance, so age counts from the last use minus the grace period, or from the write if that is later
+     * @param byUse whether age counts from the last use instead of the write (the setting {@code unusedFor}). The
+     *     maximum age then includes {@link #USE_GRACE_MILLIS}. For example, with {@code unusedFor: 1h}, a file expires
+     *     70 minutes after its write or 60 minutes after its last recorded use, whichever is later
      */
     public record Limits(long olderThan, long maxFiles, long maxBytes, long keepLast, boolean byUse) {
 

@@ -3,7 +3,7 @@ package io.aion.sweeper.rules;
 import java.time.Duration;
 import java.time.LocalTime;
 
-/** Defines when a rule runs. */
+/** Defines when a deletion rule runs. */
 public sealed interface SweepSchedule {
 
     /** Runs repeatedly, with a fixed pause between sweeps. */

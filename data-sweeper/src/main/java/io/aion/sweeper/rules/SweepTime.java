@@ -6,16 +6,16 @@ import java.time.Instant;
 
 /**
  * Computes the age of files for a sweep (one round of deleting old data), so that a wrong clock deletes nothing early.
- * A file's age is a reference time minus its timestamp. The reference time is "now" according to the clock setting
- * under which the file was written. All times are epoch milliseconds, and ages are milliseconds.
+ * A file's age is a reference time minus the file's timestamp. There are three reference times, and the timestamp
+ * selects one. All times are epoch milliseconds, and ages are milliseconds.
  *
- * @param wall the wall clock, from which new files get their timestamps
- * @param believed the trusted current time, which ignores a large forward jump of the wall clock until the jump has
- *     lasted for a while; see {@link Dates}
- * @param jumped the wall-clock time at which the clock jumped ahead of the trusted time. Files with later timestamps
- *     were written after the jump. {@link Long#MAX_VALUE} without a jump
- * @param first the reference time for files dated before {@link Dates#FIRST}, which a device without a clock battery
- *     wrote before its clock was set
+ * @param wall the current wall-clock time. It is the reference for files written after a jump of the clock
+ * @param believed the trusted current time, which is the reference for most files. It ignores a large forward jump of
+ *     the wall clock until the jump has lasted for a while; see {@link Dates}
+ * @param jumped the wall-clock time at which the clock jumped ahead of the trusted time; {@link Long#MAX_VALUE} without
+ *     a jump
+ * @param first the reference for files dated before {@link Dates#FIRST}. A device without a clock battery writes such
+ *     files until its clock is set
  */
 public record SweepTime(long wall, long believed, long jumped, long first) {
 
@@ -31,9 +31,9 @@ public record SweepTime(long wall, long believed, long jumped, long first) {
     }
 
     /**
-     * Returns the lower bound of the timestamps that may be deleted for exceeding the age. Data dated before
-     * {@link Dates#FIRST} may only look old because the clock was not set. It is excluded until {@link #first} shows
-     * that the age has passed.
+     * Returns the earliest timestamp that an age limit may delete. Data dated before {@link Dates#FIRST} may only look
+     * old because the clock was not set. Such data is excluded until the reference time {@link #first} has exceeded the
+     * age limit.
      */
     public Instant oldest(long age) {
         return isOlder(0, age) ? Instant.EPOCH : Dates.FIRST;
@@ -55,8 +55,9 @@ public record SweepTime(long wall, long believed, long jumped, long first) {
     }
 
     /**
-     * Returns a file's sort key. Files written before the clock was set back sort as the oldest. Files written before
-     * the clock was first set sort by their age relative to {@link #first}.
+     * Returns the key by which files are sorted from oldest to newest. It is normally the timestamp. A file dated in
+     * the future sorts as the oldest, because it was written before the clock was set back. A file written while the
+     * clock was unset sorts by its age relative to {@link #first}.
      */
     long sortKey(long written) {
         return isFuture(written) ? 0 : Math.clamp(written < MIN_VALID ? written + wall - first : written, 0, MAX_KEY);

@@ -13,15 +13,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Determines which rules are due. Not thread-safe. */
+/** Determines which deletion rules are due. Not thread-safe. */
 public final class Timetable {
 
-    /** A larger change of the clock counts as a jump, and does not trigger the daily rules that it skips. */
+    /**
+     * A larger change of the clock counts as a jump. A daily rule does not run just because a jump skipped its time.
+     */
     private static final Duration JUMP = Duration.ofHours(1);
 
     private final ZoneId zone;
     private final Map<SweepRule, Instant> lastRun = new HashMap<>();
     private Instant lastCheck = Instant.MAX;
+    /** The wall-clock time minus the monotonic time, at the last check. */
     private Duration offset = Duration.ZERO;
 
     /**
@@ -42,6 +45,8 @@ public final class Timetable {
     public Set<Integer> due(List<SweepRule> rules, Instant wall, Instant steady) {
         Duration newOffset = Duration.between(steady, wall);
         boolean jumped = newOffset.minus(offset).abs().compareTo(JUMP) > 0;
+        // Daily rules are due if their time has passed since the last check. At the first check, or after a change of
+        // the clock, that period is empty.
         Instant since = jumped || lastCheck.isAfter(wall) ? wall : lastCheck;
         lastCheck = wall;
         offset = newOffset;

@@ -2,13 +2,17 @@ package io.aion.sweeper.rules;
 
 import java.text.Normalizer;
 
-/** Makes names comparable. macOS writes {@code ü} or {@code が} as a letter and a mark, other systems as one character. */
+/**
+ * Normalizes file names for comparison. For example, macOS writes {@code ü} or {@code が} as a letter and a combining
+ * mark, while other systems write one character.
+ */
 public final class UnicodeNames {
 
     private UnicodeNames() {}
 
     /**
-     * Returns the name in Unicode's composed form (NFC). Use it only for comparisons, because it may not open the file.
+     * Returns the name in Unicode's composed form (NFC). Use the result only for comparisons, because the file may not
+     * exist under that spelling.
      */
     public static String composed(String name) {
         return isAscii(name) ? name : Normalizer.normalize(name, Normalizer.Form.NFC);

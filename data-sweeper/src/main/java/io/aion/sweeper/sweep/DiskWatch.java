@@ -122,13 +122,14 @@ public final class DiskWatch implements AutoCloseable {
                 usage.freeBytes(),
                 usage.inodes(),
                 usage.freeInodes(),
+                // The hours are rounded to one decimal.
                 hours.isPresent() ? Math.round(hours.getAsDouble() * 10) / 10.0 : null,
                 usage.fullest() > settings.full() && trend.staysAbove(settings.full()));
     }
 
     /**
-     * Returns whether the last sweep of a full disk freed at least half of the space between the thresholds
-     * {@code full} and {@code enough}. If so, the next sweep is expected to succeed too.
+     * Returns whether the last sweep of a full disk freed enough, so that the next sweep is expected to succeed too.
+     * Enough is half of the space between the two thresholds: with 80% and 70%, that is 5% of the disk.
      */
     private boolean lastSweepHelped(Usage usage, List<Swept> sweeps) {
         double half = (settings.full() - settings.enough()) / 100 / 2;

@@ -30,12 +30,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes files with personal data, selected by a kanban's references or by folder and date. Files that are in use or
- * protected remain, and the reasons are reported.
+ * Deletes files with personal data. The caller selects the files either by the paths in a kanban, or by folder and
+ * date. Files that are in use or protected remain.
  *
- * <p>There are two kinds of reason. {@code retryReasons} cover files that a later attempt may delete, and
- * {@code remains} cover data that the user must erase manually. The eraser follows only the {@link LinkedFolders}:
- * links with which a user has moved a microservice's data to another disk.
+ * <p>A run reports two kinds of reason why files remain: reasons to retry later, and notes about data that the user
+ * must erase manually. The eraser follows no links except the {@link LinkedFolders}, with which a user has moved a
+ * microservice's data to another disk.
  */
 public final class FileEraser {
 
@@ -160,21 +160,21 @@ public final class FileEraser {
             return retryReasons;
         }
 
-        /** Reports data that AION never deletes. Ignores an empty reason. */
+        /** Adds a note about data that AION never deletes. Ignores an empty note. */
         public void remains(String reason) {
             if (!reason.isEmpty()) {
                 remains.add(reason);
             }
         }
 
-        /** Returns the reasons why data must be erased manually. They name no personal file and no person. */
+        /** Returns the notes about data that must be erased manually. They name no personal file and no person. */
         public Set<String> remains() {
             return remains;
         }
 
         /**
-         * Deletes the selected files below a path. Unlike the periodic deletion of old files, this enters mounts, which
-         * may also hold personal data: the visitor adds each mount that it meets to {@code roots}.
+         * Deletes the selected files below a path. Unlike the periodic deletion of old files, this also covers mounts,
+         * which may hold personal data too. The visitor queues each mount that it meets for a walk of its own.
          */
         private void walk(String path, Predicate<TreeWalker.Entry> filter) {
             Deque<String> roots = new ArrayDeque<>(List.of(links.rootOf(path)));
@@ -195,7 +195,7 @@ public final class FileEraser {
     private record FolderContext(String path, boolean kept, Set<String> names, FileUsers.Folder use) {}
 
     /**
-     * Descends to the wanted path, and visits everything below it. Skips the folders that AION itself needs. The walker
+     * Descends to the target path, and visits everything below it. Skips the folders that AION itself needs. The walker
      * deletes a file if {@link #visitFile} returns true.
      */
     private final class Walk implements TreeWalker.Visitor<FolderContext> {
@@ -227,6 +227,7 @@ public final class FileEraser {
 
         @Override
         public List<String> onlyNames(FolderContext folder) {
+            // Above the target, visit only the next segment of the target path.
             return inside(folder.path())
                     ? List.of()
                     : List.of(wanted.substring(folder.path().length() + 1).split("/")[0]);
@@ -261,8 +262,8 @@ public final class FileEraser {
         }
 
         /**
-         * Returns a message for the user if data to erase is reachable only through this link, which the walk does not
-         * follow. Otherwise returns an empty string.
+         * Returns a warning if data to erase is reachable only through this link, because the walk does not follow the
+         * link. Otherwise returns an empty string.
          */
         private String linkWarning(String path, TreeWalker.Entry link) {
             boolean onTheWay = wanted.startsWith(path + "/");
@@ -273,8 +274,9 @@ public final class FileEraser {
                 Path real = home.resolve(onTheWay ? wanted : path).toRealPath();
                 String root = run.links.rootOf(path);
                 Path data = run.links.root(home, root).toRealPath();
-                // A target that is erased under its real path needs no message. Only erasePath uses the filter ALWAYS,
-                // and its caller also passes the real path of each file.
+                // No warning is needed if the link's target is erased under its real path. Either this walk covers that
+                // path, or the walk comes from erasePath, whose caller also passes the real path of each file. Only
+                // erasePath uses the filter that matches all files.
                 boolean erasedByCaller = filter == ALWAYS && (onTheWay || path.equals(wanted));
                 if (real.startsWith(data) && (erasedByCaller || inside(root + "/" + data.relativize(real)))) {
                     return "";
@@ -310,8 +312,8 @@ public final class FileEraser {
 
         @Override
         public void unreadable(String folder, String reason) {
-            // Omit the folder's name, which may identify a person. An empty reason is ignored, so lost+found is not
-            // reported.
+            // Omit the folder's name, which may identify a person. Do not report lost+found: the empty reason is
+            // ignored.
             run.retryReasons.add(
                     folder.endsWith(LinkTargetScan.LOST_AND_FOUND) ? "" : "a folder can't be looked into: " + reason);
         }

@@ -36,6 +36,7 @@ record FileUsers(FilesInUse waiting, OpenFiles open, DatabasePaths listed) {
                 path);
     }
 
+    /** Returns the latest use of the folder or of one of its ancestors. */
     private long lastNeeded(String folder) {
         long last = 0;
         for (int end = folder.length(); end > 0; end = folder.lastIndexOf('/', end - 1)) {
@@ -44,7 +45,10 @@ record FileUsers(FilesInUse waiting, OpenFiles open, DatabasePaths listed) {
         return last;
     }
 
-    /** Returns the latest time at which a kanban may have needed an unused file, see {@link FilesInUse#lastUse}. */
+    /**
+     * Returns the latest time at which a kanban may have needed a file that is not in use now; see
+     * {@link FilesInUse#lastUse}.
+     */
     long last(Folder folder, TreeWalker.Entry entry) {
         return Math.max(folder.last(), waiting.lastUse(PathHash.child(folder.hash(), entry.name())));
     }
@@ -63,8 +67,9 @@ record FileUsers(FilesInUse waiting, OpenFiles open, DatabasePaths listed) {
     /**
      * Returns why a file is in use, or an empty string if it is not.
      *
-     * @param outlived whether this is one of AION's own files, and older than any kanban that could need it. Such files
-     *     are deleted even while RabbitMQ or the database is unreachable, because a full disk may be the cause
+     * @param outlived whether to treat the file as unused if its use can't be determined. This is for AION's own files
+     *     that are older than any kanban that could need them. They must be deletable while RabbitMQ or the database is
+     *     down, because a full disk may have caused the outage
      */
     String reason(Folder folder, TreeWalker.Entry entry, boolean outlived) {
         String name = entry.name();

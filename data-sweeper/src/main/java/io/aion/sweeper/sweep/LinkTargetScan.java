@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether personal files lie behind a link that leads out of {@code Data}, so that an erasure can report them.
- * Never deletes anything.
+ * Checks whether files with personal data lie behind a link that leads out of {@code Data}. AION does not delete such
+ * files, but tells the user about them.
  */
 final class LinkTargetScan implements TreeWalker.Visitor<String> {
 

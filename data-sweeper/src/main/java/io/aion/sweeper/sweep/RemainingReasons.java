@@ -16,7 +16,7 @@ public final class RemainingReasons {
     private final Map<String, Long> reasons = new LinkedHashMap<>();
     private long count;
 
-    /** Counts one remaining item. Ignores an empty reason. */
+    /** Counts one occurrence of a reason. Ignores an empty reason. */
     public void add(String reason) {
         if (!reason.isEmpty()) {
             count++;
@@ -43,7 +43,7 @@ public final class RemainingReasons {
         }
     }
 
-    /** Returns the number of remaining items. */
+    /** Returns the number of occurrences of all reasons. */
     public long count() {
         return count;
     }

@@ -17,8 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Provides the trusted time from which file ages are computed, so that a wrong clock deletes nothing early. The trusted
  * time follows the wall clock, but accepts a large forward jump only after it has lasted for {@link Dates#DOUBT} of
- * running time. The code calls the trusted time "believed", a jump that is not accepted yet a "doubt", and the time
- * that the jump has lasted "stood".
+ * running time.
  *
  * <p>A clock that shows a date before {@link Dates#FIRST} is unset, as on a device without a battery that starts in
  * 1970. Files written then would look decades old once the clock is set. They therefore have a separate reference time,
@@ -39,13 +38,13 @@ final class SweepClock {
     private static final Duration SAVE_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Stores the time of {@link #unsetDates}, from which the client libraries compute file ages too. Measured against
-     * this time, files that were written before the clock was set do not look old.
+     * Stores the reference time of {@link #unsetDates}. AION's client libraries also read this file to compute file
+     * ages.
      */
     private final AtomicFile file;
     /** Stores the last trusted time, for the next start. */
     private final AtomicFile trustedFile;
-    /** Stores how long AION has run since a clock jump, as an offset from 1970. */
+    /** Stores how long AION has run since a clock jump. The duration is encoded as a time: 1970 plus the duration. */
     private final AtomicFile sinceJumpFile;
     /** Stores the wall-clock time at which {@link #sinceJumpFile} was written. */
     private final AtomicFile jumpDateFile;
@@ -77,8 +76,8 @@ final class SweepClock {
         this.unsetDates = new Dates(file.modified(), doubt, steady.now());
         // Sample the clock now, because a time server may set it before the first sweep.
         now();
-        // A date before Dates.FIRST means that the clock is not set. Discard the reference times that clients have
-        // stored with their payloads.
+        // The clock is not set. Discard the reference times that the client libraries have stored next to their payload
+        // files.
         if (clock.instant().isBefore(Dates.FIRST)) {
             String[] instances = data.toFile().list();
             for (String instance : instances == null ? new String[0] : instances) {
@@ -112,8 +111,8 @@ final class SweepClock {
         }
         nextSave = steady.now().plus(SAVE_INTERVAL);
         Duration elapsed = sinceJump;
-        // While the clock is unset, keep the record of the previous run's jump. Its timing resumes once the clock is
-        // set.
+        // While the clock is unset, do not overwrite the duration of a jump from the previous run. That duration
+        // continues to grow once the clock is set.
         if (!elapsed.equals(storedSinceJump()) && !clock.instant().isBefore(Dates.FIRST)) {
             write(sinceJumpFile, Instant.EPOCH.plus(elapsed));
             write(jumpDateFile, clock.instant());

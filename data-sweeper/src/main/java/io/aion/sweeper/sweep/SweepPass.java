@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
 
-    /** The purpose of a pass: {@code LOOK} ranks the files, {@code PLAN} previews, and {@code DELETE} deletes. */
+    /** The purpose of a pass. */
     enum Purpose {
+        /** Collects the ages and sizes of the files, from which {@link SweepDecision} finds the oldest. */
         LOOK,
+        /** Counts the files for a preview. */
         PLAN,
+        /** Deletes the files. */
         DELETE
     }
 
@@ -39,10 +42,9 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
      * @param territory the rules that match in and below the folder
      * @param kept whether a user has protected the whole folder
      * @param names the individual files that a user has protected
-     * @param only the only subfolders to visit; empty for all
+     * @param only the subfolders to visit; empty for all
      * @param use whether and why the folder is in use
-     * @param linked whether the folder is in one of the {@link LinkedFolders}, and AION did not create it for received
-     *     files
+     * @param linked whether the folder is in one of the {@link LinkedFolders}; always false for a kanban folder
      */
     record FolderContext(
             String path,
@@ -84,8 +86,8 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
         }
         List<Integer> below =
                 territory.below().stream().filter(run.due()::test).distinct().toList();
-        // In an instance's folder (one slash, as in Data/camera_1) without a due rule, only some subfolders may need a
-        // visit.
+        // If no rule is due for the files of an instance's folder, such as Data/camera_1, visit only the subfolders
+        // that have a due rule. The path of an instance's folder has exactly one slash.
         boolean instance = !here && folder.indexOf('/') > 0 && folder.indexOf('/') == folder.lastIndexOf('/');
         return contextOf(folder, territory, false, instance ? set.subfoldersFor(below) : List.of());
     }
@@ -126,7 +128,7 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
         }
         int rule = matchingRule(folder, entry);
         int builtIn = builtInRule(folder, rule);
-        // Fast path for most files: a file that is kept anyway needs no in-use check.
+        // Fast path for most files: a file that the rules keep anyway needs no in-use check.
         if (purpose == Purpose.DELETE
                 && (rule == Tally.NO_RULE
                         || (decision.surelyStays(rule, entry.written())
@@ -145,7 +147,8 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
         }
         FileVerdict verdict =
                 kept ? FileVerdict.KEPT : use.isEmpty() ? verdict(folder, rule, builtIn, entry) : FileVerdict.USED;
-        // If a full disk deletes the file although its own rule would not, the built-in rule is responsible.
+        // If the file is deleted only because the disk is full, and its own rule does not allow that, the built-in rule
+        // made the decision.
         int decider = verdict == FileVerdict.FULL && !rules.get(rule).freesSpace() ? builtIn : rule;
         if (purpose == Purpose.PLAN) {
             tally.add(rule, decider, verdict, use, entry.bytes(), folder.path(), entry.name());
@@ -156,8 +159,8 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
     }
 
     /**
-     * Returns whether a link or mount is one of the {@link LinkedFolders}, which get a separate walk. If the folder is
-     * skipped, adds the reason to the plan.
+     * Returns whether a link or mount is one of the {@link LinkedFolders}, which are not listed as ordinary entries. If
+     * the sweeper skips that folder, also adds the reason to the plan.
      */
     private boolean plannedAsFolder(String link) {
         String refusal = links.refusals().get(link);
@@ -193,6 +196,7 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
      * built-in rule, or if {@code rule} protects the file.
      */
     private int builtInRule(FolderContext folder, int rule) {
+        // Built-in rules follow the user's rules, so only the folder's last rule can be a built-in one.
         return rule == Tally.NO_RULE
                         || rules.get(rule).protects()
                         || folder.territory().rules().getLast() < set.userRules()
@@ -222,9 +226,9 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
     }
 
     /**
-     * Returns the time from which a file's age is counted: its write time, or its last use if the rule counts from
-     * that. Such a rule's age limit includes a grace period for unrecorded uses, which is subtracted from a recorded
-     * use.
+     * Returns the time from which a file's age is counted. This is normally the write time. A rule with
+     * {@code unusedFor} counts from the last recorded use, if that is later. The limit of such a rule includes a grace
+     * period for unrecorded uses. A recorded use needs no grace period, so the period is subtracted here.
      */
     private long ageStart(FolderContext folder, int rule, TreeWalker.Entry entry) {
         return rules.get(rule).limits().byUse()

@@ -3,7 +3,7 @@ package io.aion.sweeper.sweep;
 import java.util.List;
 
 /**
- * A preview of a sweep.
+ * A preview of a sweep, which shows the files that the deletion rules would delete or keep.
  *
  * @param disks the usage of each disk
  * @param files the files that would be deleted or kept, grouped by rule and reason

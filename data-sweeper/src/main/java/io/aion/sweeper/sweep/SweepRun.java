@@ -20,10 +20,10 @@ import java.util.function.IntPredicate;
  * @param set the deletion rules
  * @param due selects the rules to apply, by index
  * @param kept the files that operators have protected from deletion
- * @param users tells whether a kanban (message), a database or a process still needs a file
+ * @param users tells whether a kanban, a database or a process still needs a file
  * @param ended whether to stop after the current file
- * @param hurryAbove disk usage, in percent, above which the sweep is not throttled in favor of kanban; 0 to never
- *     throttle
+ * @param hurryAbove disk usage above which the sweep runs at full speed. Below it, the sweep is throttled while kanban
+ *     are flowing. 0 disables throttling
  */
 record SweepRun(
         Path home,

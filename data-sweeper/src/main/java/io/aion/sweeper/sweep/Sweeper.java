@@ -43,8 +43,8 @@ import org.slf4j.LoggerFactory;
  * in sequence. A sweep deletes before it writes anything, so it works on a disk without a free byte or inode.
  *
  * <p>A rule says which files may be deleted, and is referred to by its index in the {@link RuleSet}. The user's rules
- * come first. The built-in rules after them delete only when a disk is full. Each {@link Volume} (disk) carries the
- * space that must be freed on it; {@code withoutNeed} clears that, so that a sweep ignores how full the disk is.
+ * come first. The built-in rules after them delete only when a disk is full. A {@link Volume} describes one disk,
+ * including the space that must be freed on it.
  */
 public final class Sweeper implements AutoCloseable {
 
@@ -54,7 +54,6 @@ public final class Sweeper implements AutoCloseable {
     public static final String SECRETS = "secrets";
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    /** How often {@link #quickCheck} runs for each scheduled {@link #check}. */
     private static final int QUICK_CHECKS = 10;
 
     private final Path home;
@@ -78,7 +77,7 @@ public final class Sweeper implements AutoCloseable {
 
     private final FullDiskPause pause = new FullDiskPause();
     /**
-     * Whether the last sweep of a full disk freed nothing. Together with {@link #lastFailure}, suppresses repeated
+     * Whether the last sweep of a full disk deleted nothing. This flag and {@link #lastFailure} suppress repeated
      * warnings.
      */
     private boolean stuck;

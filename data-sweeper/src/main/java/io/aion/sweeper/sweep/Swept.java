@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of a sweep.
+ * The result of a sweep, which is one pass that deletes old files.
  *
  * @param at the start time
  * @param cause the trigger
  * @param files number of deleted files
  * @param bytes total size of the deleted files
- * @param millis the duration
+ * @param millis the duration in milliseconds
  * @param failed number of files and folders that could not be deleted or read
  * @param troubles some of these failures, with the reasons
  */
@@ -33,7 +33,6 @@ public record Swept(Instant at, Cause cause, long files, long bytes, long millis
         troubles = List.copyOf(troubles);
     }
 
-    /** Returns whether this sweep belongs in the history. */
     boolean notable() {
         return files > 0 || cause == Cause.asked;
     }

@@ -63,7 +63,7 @@ final class Tally {
      */
     void add(int first, int rule, FileVerdict verdict, String use, long size, String folder, String name) {
         matchedRules.add(first);
-        // Beyond MAX_USES, a new reason is dropped, and the line shows the verdict's general reason.
+        // Beyond the limit, a new reason is dropped, and the line shows the verdict's general reason.
         String shown = uses.contains(use) || (uses.size() < MAX_USES && uses.add(use)) ? use : "";
         Count count = counts.computeIfAbsent(new Key(rule, verdict, shown), key -> new Count());
         count.files++;
@@ -88,7 +88,6 @@ final class Tally {
         return verdicts[verdict.ordinal()];
     }
 
-    /** Returns the number of deleted files. */
     long files() {
         return files;
     }

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file system that holds swept folders.
+ * A file system that holds folders in which the sweeper deletes old files.
  *
  * @param folders the folders, relative to AION's home
  * @param need the space to free on this file system
@@ -62,8 +62,8 @@ record Volume(List<String> folders, Usage usage, SpaceToFree need, LinkedFolders
     }
 
     /**
-     * Returns the percentage of used bytes on the fullest disk. Ignores linked folders, to be cheap enough for each
-     * batch of files.
+     * Returns the percentage of used bytes on the fullest disk. Ignores linked folders, so that a sweep can afford to
+     * call this for each batch of files.
      */
     static double usedPercent(Path home) {
         return ROOTS.stream()

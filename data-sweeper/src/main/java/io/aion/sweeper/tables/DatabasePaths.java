@@ -44,7 +44,8 @@ public final class DatabasePaths {
     /**
      * Returns the result for a database that could not be read.
      *
-     * @param error completes the sentence in {@link #note}, as in "the database ADDRESS names: REASON"
+     * @param error the end of the sentence "AION can't see which files ...", in the form "the database ADDRESS names:
+     *     REASON"
      */
     static DatabasePaths unknown(String error) {
         return new DatabasePaths("", new long[0], new int[0], new BitSet(), error);
@@ -89,7 +90,7 @@ public final class DatabasePaths {
     /**
      * Returns whether the path contains any value.
      *
-     * @param checked the length of a prefix that is known to contain none
+     * @param checked the length of a prefix that is already known to contain no value
      */
     private boolean containsValue(String path, int checked) {
         for (int length : lengths) {
@@ -104,11 +105,12 @@ public final class DatabasePaths {
     }
 
     /**
-     * Returns a substring's bit in {@link #prefilter}, from its length and its first and last characters. The values of
-     * a column tend to share these, so they set few bits.
+     * Returns a substring's bit in {@link #prefilter}, computed from its length and its first and last characters. The
+     * values of one column tend to agree in these, so they set only a few bits.
      */
     private static int quickHash(String text, int begin, int end) {
         int mixed = ((end - begin) * 8191 + text.charAt(begin)) * 8191 + text.charAt(end - 1);
+        // Multiplicative hashing: the top bits of the product are the index.
         return mixed * 0x9E3779B1 >>> Integer.SIZE - FILTER_BITS;
     }
 
@@ -133,8 +135,8 @@ public final class DatabasePaths {
         }
 
         /**
-         * Adds a value, or returns false if the limit is reached. Ignores an empty value, which would match every file
-         * (and does in aion-core).
+         * Adds a value, or returns false if the limit is reached. Ignores an empty value, although in aion-core it
+         * protects every file.
          */
         boolean add(String value) {
             String part = UnicodeNames.composed(normalize(value));
@@ -166,7 +168,8 @@ public final class DatabasePaths {
                 // Keep a trailing slash, or camera_1/ would also match camera_10.
                 return known.get() + (value.endsWith("/") ? "/" : "");
             }
-            // Collapse "//" and "/./". Then "/mnt/Data/a.jpg" becomes "/Data/a.jpg", and "./a.jpg" becomes "/a.jpg".
+            // Collapse "//" and "/./", and drop everything before "/Data/" or a leading dot. For example,
+            // "/mnt/Data/a.jpg" becomes "/Data/a.jpg", and "./a.jpg" becomes "/a.jpg".
             String path = SUPERFLUOUS.matcher(value).replaceAll("/");
             int folder = path.startsWith("Data/") ? -1 : (path + "/").indexOf("/Data/");
             return path.substring(folder >= 0 ? folder : path.startsWith("./") ? 1 : 0);

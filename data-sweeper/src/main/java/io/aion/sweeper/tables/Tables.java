@@ -31,7 +31,8 @@ public final class Tables {
 
     private static final String COLUMNS = "SELECT table_name, table_column FROM data_sweeper_ignore_tables";
     /**
-     * Identifies the driver's message for a missing or unreadable public key of the server, which has no error code.
+     * The text that identifies the driver's error for a missing or unreadable public key of the server. That error has
+     * no code.
      */
     private static final String KEY_ERROR = "RSA public key";
 
@@ -83,6 +84,7 @@ public final class Tables {
         }
     }
 
+    /** Replaces the driver's error about the public key with advice. Returns other reasons unchanged. */
     private String explained(String reason, Database database) {
         if (!reason.contains(KEY_ERROR)) {
             return reason;

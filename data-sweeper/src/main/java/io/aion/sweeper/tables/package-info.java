@@ -1,4 +1,4 @@
-/** Protects the files that database tables list from deletion. */
+/** Protects files from deletion if the user's database tables list them. */
 @NullMarked
 package io.aion.sweeper.tables;
 

@@ -17,13 +17,14 @@ import java.util.stream.Stream;
  * Extracts the paths that a kanban refers to, relative to AION's home. Containers may mount the data folder elsewhere,
  * so any path segment named {@code Data} counts as that folder.
  *
- * @param data the local paths of the data folder
- * @param links the real paths of folders on another disk, by their paths relative to AION's home
+ * @param data the paths under which this process sees the data folder
+ * @param links maps each folder that is linked to another disk, such as {@code Data/camera_1}, to its real path
  */
 public record FileReferences(List<Path> data, Map<String, Path> links) {
 
     /**
-     * The depth of {@code Data/<instance>}. Every kanban has that folder in {@code dataPath}, so it is not a reference.
+     * The depth of {@code Data/<instance>}. A {@code dataPath} of this depth is only the sender's default folder, so it
+     * does not refer to the files in that folder.
      */
     private static final int INSTANCE_DEPTH = 2;
 
@@ -52,8 +53,8 @@ public record FileReferences(List<Path> data, Map<String, Path> links) {
                     .filter(path -> Path.of(path).getNameCount() > INSTANCE_DEPTH)
                     .forEach(paths::add);
         }
-        // Payloads (binary attachments) may be stored as files in the folder of the instance that wrote them.
-        // `handedOn` is null if the kanban has none. With an empty list of outputs, `unused` returns them all.
+        // Payloads (binary attachments) may be stored as files in the folder of the instance that wrote them. The first
+        // call tests whether the kanban has payloads. The second lists all of them.
         if (Payloads.handedOn(kanban) != null) {
             for (PayloadReference payload : Payloads.unused(kanban, List.of())) {
                 paths.add(RuleScope.DATA + "/" + payload.of() + "/payload/" + payload.key());

@@ -3,8 +3,8 @@ package io.aion.sweeper.waiting;
 import io.aion.sweeper.rules.SweepRule;
 
 /**
- * Reports which files kanban may still need, so that no retention rule deletes them. The methods are called for every
- * file and must be fast.
+ * Reports which files are still needed by kanban, so that no retention rule deletes them. The methods are called for
+ * every file and must be fast.
  */
 public interface FilesInUse {
 
@@ -16,7 +16,7 @@ public interface FilesInUse {
     String useReason(long path);
 
     /**
-     * Returns why it is unknown whether a file is needed, or an empty string if it is known.
+     * Returns why AION cannot tell whether a file is needed, or an empty string if it can.
      *
      * @param written when the file was written, in epoch milliseconds
      */

@@ -28,14 +28,14 @@ public final class LastUses {
     /** The uptime after which a device without a clock battery is assumed to have synchronized its clock. */
     static final long SYNCED_UPTIME = 15 * MINUTE;
     /**
-     * How long after a file's write its uses need not be recorded. One minute is a safety margin for clock changes that
-     * are too small to detect.
+     * How long after a file's write its uses need not be recorded. It is a minute shorter than the grace period of the
+     * rules, to allow for clock changes that are too small to detect.
      */
     private static final long GRACE = SweepRule.USE_GRACE_MILLIS - MINUTE;
 
     /** Each cell holds minutes since 1970, or 0 if it is unused. */
     private int[] cells = {};
-    /** The time until which any file may have been needed. */
+    /** Every file counts as used until this time, because the files of some kanban are unknown. */
     private long anyUsedUntil;
 
     /**
@@ -57,7 +57,7 @@ public final class LastUses {
         }
     }
 
-    /** Records that any file may have been needed until the date. */
+    /** Records that every file may have been needed until the given time. */
     public void anyReleased(long date) {
         anyUsedUntil = Math.max(anyUsedUntil, date);
     }
@@ -68,6 +68,7 @@ public final class LastUses {
     }
 
     private static int cell(long path, long multiplier) {
+        // Multiplicative hashing: the top bits of the product are the index.
         return (int) (path * multiplier >>> Long.SIZE - BITS);
     }
 
@@ -81,22 +82,24 @@ public final class LastUses {
     }
 
     /**
-     * Returns for how many more milliseconds a use of the file need not be reported to {@link #released}.
+     * Returns how many milliseconds of a file's grace period remain. A use that ends within them need not be reported
+     * to {@link #released}.
      *
      * @param written when the file was written; 0 if unknown
-     * @param uptime the system's uptime in milliseconds. File timestamps may be wrong shortly after boot
+     * @param uptime the system's uptime. Shortly after boot there is no grace period, because file timestamps may be
+     *     wrong
      */
     public static long graceLeft(long written, long date, long uptime) {
         return uptime < SYNCED_UPTIME ? 0 : Math.clamp(written - date + GRACE, 0, GRACE);
     }
 
     /**
-     * Handles a change of the wall clock: uses with a wrong time count as happening now. Shortly after boot, only the
-     * times recorded since boot are wrong.
+     * Handles a change of the wall clock. Uses that were recorded with a wrong time are moved to the present. If the
+     * change happens shortly after boot, only the uses since boot have a wrong time.
      *
-     * @param change the change in milliseconds; negative if the clock was set back
-     * @param uptime the system's uptime in milliseconds
-     * @param date the new time
+     * @param change the size of the change; negative if the clock was set back
+     * @param uptime the system's uptime
+     * @param date the time after the change
      */
     public void onClockChange(long change, long uptime, long date) {
         if (change > 0 && uptime >= SYNCED_UPTIME) {
@@ -104,8 +107,8 @@ public final class LastUses {
             // all files as used until the grace period ends.
             anyUsedUntil = date + SweepRule.USE_GRACE_MILLIS;
         } else {
-            // After a forward change, the uses since boot (by the old clock) are wrong. After a backward change, those
-            // in the future are.
+            // After a forward change, move the uses since boot, whose time is computed by the old clock. After a
+            // backward change, move the uses that now lie in the future.
             moveUses(change > 0 ? date - change - uptime : date, date);
         }
     }
@@ -148,7 +151,8 @@ public final class LastUses {
             }
             cells[cell] = in.readInt();
         }
-        // minute() adds up to two minutes. A use beyond that shows that the clock was set back.
+        // A stored time is rounded up by at most two minutes. A use further in the future shows that the clock was set
+        // back.
         moveUses(date + 2 * MINUTE, date);
     }
 }

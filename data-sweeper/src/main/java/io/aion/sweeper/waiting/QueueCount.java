@@ -12,7 +12,7 @@ public record QueueCount(long held, long left, boolean ordered) {
     /** The statistics of a missing or unused queue. */
     static final QueueCount NOTHING = new QueueCount(0, 0, false);
 
-    /** Combines the statistics of a queue and its replacement. */
+    /** Combines the statistics of a queue and of the queue that replaces it. The combination is not FIFO. */
     QueueCount plus(QueueCount other) {
         return new QueueCount(held + other.held, left + other.left, false);
     }

@@ -1,11 +1,13 @@
 package io.aion.sweeper.waiting;
 
 /**
- * Tracks the time before which all messages that entered a queue have left it. The watermark advances when the queue is
- * empty. For a FIFO queue, it also advances when as many messages have left as the queue held at an earlier sample.
+ * Tracks the watermark of one queue: all messages that arrived before this time have left the queue.
+ *
+ * <p>The watermark advances when the queue is empty. For a FIFO queue, it also advances by counting. For example, if a
+ * reference sample shows 100 messages, these are gone once 100 more messages have left.
  *
  * <p>Times are in milliseconds. RabbitMQ's statistics may be up to {@link Delays#stale} old, so the watermark stays
- * that far behind the sample that justifies it.
+ * that far behind the sample from which it is derived.
  */
 final class QueueWatermark {
 
@@ -19,11 +21,11 @@ final class QueueWatermark {
     private long pending = Long.MIN_VALUE;
     private long pendingSince = Long.MIN_VALUE;
 
-    /** The time of the reference sample (the mark), or {@link Long#MIN_VALUE} if there is none. */
+    /** The time of the reference sample, or {@link Long#MIN_VALUE} if there is none. */
     private long markAt = Long.MIN_VALUE;
-    /** The number of messages in the queue at the mark. */
+    /** The number of messages in the queue at the reference sample. */
     private long markDepth;
-    /** The baseline of the queue's count of departed messages, taken after the mark; -1 until then. */
+    /** The queue's count of departed messages, read shortly after the reference sample; -1 until then. */
     private long markLeft = -1;
 
     QueueWatermark(Delays delays) {
@@ -43,13 +45,14 @@ final class QueueWatermark {
         } else if (!count.ordered()) {
             markAt = Long.MIN_VALUE;
         } else if (markAt == Long.MIN_VALUE) {
-            // Set no mark at an unconfirmed depth of 0. It would advance the watermark although no message has left.
+            // Take a reference sample, unless its depth is 0. That depth is unconfirmed here, and would advance the
+            // watermark although no message has left.
             markAt = count.held() > 0 ? now : Long.MIN_VALUE;
             markDepth = count.held();
             markLeft = -1;
         } else if (markLeft < 0 || count.left() < markLeft) {
-            // Wait for statistics that are newer than the mark, so that only messages that left after it count. If the
-            // counter has dropped, RabbitMQ has restarted, so take the baseline again.
+            // Take the baseline only from statistics that are newer than the reference sample, so that earlier
+            // departures do not count. If the counter has dropped, RabbitMQ has restarted, so take the baseline again.
             markLeft = now - markAt >= delays.stale() ? count.left() : -1;
         } else if (count.left() - markLeft >= markDepth) {
             propose(markAt - delays.stale(), now);

@@ -38,7 +38,10 @@ public final class Queues {
 
     private final Map<String, Integer> numbers = new HashMap<>(Map.of("", ANYWHERE));
     private final Map<String, QueueWatermark> watermarks = new HashMap<>();
-    /** The existing input and device queues. The empty name provides a watermark even if there are none. */
+    /**
+     * The existing input and device queues. The empty name stands for a dummy queue, so that there is always a
+     * watermark.
+     */
     private Set<String> present = Set.of("");
 
     private Parked parked = new Parked(-1, 0);
@@ -87,6 +90,7 @@ public final class Queues {
      */
     public void update(long now, Map<String, QueueCount> counts, Predicate<String> wanted, Predicate<String> empty) {
         countParked(now, counts, empty);
+        // The service broker moves kanban out of queues that services.yml no longer defines.
         if (counts.entrySet().stream()
                 .anyMatch(each -> each.getValue().held() > 0 && !targets.defines(baseName(each.getKey())))) {
             movedAt = now;
@@ -118,9 +122,9 @@ public final class Queues {
     }
 
     /**
-     * Changes the counts so that a queue is not empty while it has a spill (a disk buffer) or its batches are being
-     * unpacked. Its kanban then move between several queues, which RabbitMQ counts at different moments, so a kanban
-     * could be missed.
+     * Changes the counts so that a queue counts as not empty while it has a spill (a disk buffer), or while its batches
+     * are being unpacked. In both cases, its kanban move between several queues. RabbitMQ counts these queues at
+     * different moments, so a kanban could be missing from all counts.
      */
     public static void countSpills(Map<String, QueueCount> counts) {
         for (String name : List.copyOf(counts.keySet())) {
@@ -135,8 +139,8 @@ public final class Queues {
     }
 
     /**
-     * Maps a second queue, which collects kanban while an input queue is recreated with another type, to that input
-     * queue. Returns other names unchanged.
+     * Returns the name of the input queue to which a second queue belongs. A second queue collects the kanban while the
+     * input queue is recreated with another type. Other names are returned unchanged.
      */
     private static String baseName(String name) {
         return name.endsWith(Names.SECOND_SUFFIX)
@@ -149,7 +153,10 @@ public final class Queues {
         return PARKING.contains(queue);
     }
 
-    /** Records that kanban read from the log around now may already be parked, because the log can lag behind. */
+    /**
+     * Records that a kanban may have been parked just now. The recorded time lies a little in the future, so that it
+     * also covers kanban whose log entries are read with a delay.
+     */
     public void markMaybeParked(long now) {
         parkedAt = now + delays.stale();
     }
@@ -168,8 +175,8 @@ public final class Queues {
             held = 1; // A kanban arrived after RabbitMQ's last count.
         }
         boolean first = parked.held() < 0;
-        // held + left counts all arrivals, so a rise means a newly parked kanban. If `left` falls, the counter was
-        // reset, and arrivals are unknown.
+        // The depth plus the departures is the total of all arrivals, so a rise means a newly parked kanban. If the
+        // departures fall, the counter was reset, and the arrivals are unknown.
         if (first ? held > 0 : held + left > parked.held() + parked.left() || left < parked.left()) {
             markMaybeParked(now);
         }
@@ -200,8 +207,8 @@ public final class Queues {
     }
 
     /**
-     * Returns the latest time at which the service broker may have moved kanban out of an obsolete queue. The target
-     * queue may have been seen empty just before.
+     * Returns the latest time at which the service broker may have moved kanban out of an obsolete queue. Such a kanban
+     * can still be queued although every queue was seen empty, each at a different moment.
      */
     long movedAt() {
         return Math.max(movedAt, targets.changedAt());

@@ -65,8 +65,8 @@ public final class TargetQueues {
     }
 
     /**
-     * Returns the queues that received a kanban. The set is empty if the flow ended. The optional is empty if the
-     * queues are unknown, because the sender is not in services.yml or the routes have just changed.
+     * Returns the queues that received a kanban, which is an empty set if the flow ended. Returns an empty optional if
+     * the queues are unknown, because the sender is not in services.yml or the routes have just changed.
      *
      * @param service the microservice that sent the kanban
      * @param key the kanban's parsed routing key

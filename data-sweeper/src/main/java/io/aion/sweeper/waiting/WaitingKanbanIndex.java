@@ -20,7 +20,8 @@ import java.util.function.LongConsumer;
  * <p>Queues are identified by number. {@link Queues#ONE} stands for exactly one unknown queue, and
  * {@link Queues#ANYWHERE} for any number of them.
  *
- * <p>After an overflow or a gap in the kanban log, one additional entry ({@link #ANY}) stands for all unseen kanban.
+ * <p>Kanban are <em>unseen</em> if the index was full or the kanban log had a gap. One additional entry, with the path
+ * {@link #ANY}, stands for all of them.
  */
 public final class WaitingKanbanIndex {
 
@@ -52,7 +53,10 @@ public final class WaitingKanbanIndex {
     private long[] ids = new long[256];
     private long[] paths = new long[256];
     private long[] since = new long[256];
-    /** An entry that is removed before this time is not reported to {@link #released}. In seconds, to save memory. */
+    /**
+     * The end of each file's grace period, in seconds to save memory. An entry that is removed earlier is not reported
+     * to {@link #released}.
+     */
     private int[] graceUntil = new int[256];
 
     private short[] queueIds = new short[256];
@@ -79,7 +83,7 @@ public final class WaitingKanbanIndex {
     /**
      * Creates an empty index.
      *
-     * @param released receives each path that a kanban no longer needs, see {@link LastUses#released}
+     * @param released receives the hash of each path that a kanban no longer needs; see {@link LastUses#released}
      */
     public WaitingKanbanIndex(Queues queues, LongConsumer released) {
         this(queues, released, MAX_ENTRIES);
@@ -97,15 +101,15 @@ public final class WaitingKanbanIndex {
      * @param id the kanban's ID
      * @param path see {@link PathHash}
      * @param queue see {@link Queues#number}
-     * @param grace for how long the file is so new that the end of this use need not be reported to {@code released};
-     *     see {@link LastUses#graceLeft}
+     * @param grace the rest of the file's grace period. If the use ends within it, {@link #released} is not called; see
+     *     {@link LastUses#graceLeft}
      * @return false if the index is full, in which case the caller must call {@link #markMissed}
      */
     public boolean add(String id, long path, int queue, long now, long grace) {
         if (size >= capacity) {
             return false;
         }
-        // A real hash that happens to equal ANY is stored as 1.
+        // The hash 0 is reserved for unseen kanban, so a real hash of 0 is stored as 1.
         add(PathHash.of(id), path == ANY ? 1 : path, queue, WAITS, now, now + grace);
         return true;
     }
@@ -122,6 +126,7 @@ public final class WaitingKanbanIndex {
 
     private void add(long id, long path, int queue, byte state, long now, long until) {
         if (size == ids.length) {
+            // The extra slot is for the entry of unseen kanban.
             int length = Math.min(2 * size, capacity + 1);
             ids = Arrays.copyOf(ids, length);
             paths = Arrays.copyOf(paths, length);
@@ -187,7 +192,7 @@ public final class WaitingKanbanIndex {
 
     /**
      * Updates the state of entry {@code i}, and returns whether its kanban may still need the file. A kanban has left
-     * its queue once the queue's watermark has passed {@code since[i]}, the start of its wait.
+     * its queue once the queue's watermark has passed the start of the entry's wait.
      *
      * @param anywhere the earliest watermark of all queues
      */

@@ -62,6 +62,7 @@ final class WaitingPaths {
     /** Returns the slot that holds the path, or else the free slot for it. */
     private int slot(long path) {
         int mask = paths.length - 1;
+        // Fold the hash to 32 bits, and probe linearly from there.
         int slot = (int) (path ^ path >>> 32) & mask;
         while (paths[slot] != FREE && paths[slot] != path) {
             slot = (slot + 1) & mask;

@@ -70,7 +70,8 @@ public final class DataPaths {
     }
 
     /**
-     * Returns the paths that a kanban refers to, plus their targets if they involve links.
+     * Returns the paths that a kanban refers to, in each existing Unicode spelling. If a path contains a link, the
+     * result also has the path to which it resolves.
      *
      * @param instance see {@link FileReferences#pathsOf}
      */

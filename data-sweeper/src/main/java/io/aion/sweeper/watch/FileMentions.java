@@ -14,9 +14,9 @@ import java.util.Map;
  */
 final class FileMentions {
     /**
-     * The bytes to stop at: the L of {@code fileList}, the P of {@code dataPath} and the y of {@code aion-payloads},
-     * which are rare letters in the keys that can refer to files. The scan also stops at a backslash or a zero byte,
-     * because an escape or UTF-16 could hide such a key.
+     * The bytes at which the scan looks closer. Each key that can refer to files has one rare letter: the L of
+     * {@code fileList}, the P of {@code dataPath} and the y of {@code aion-payloads}. The scan also stops at a
+     * backslash or a zero byte, because an escape or UTF-16 could hide such a key.
      */
     private static final boolean[] STOP_BYTES = new boolean[256];
 
@@ -57,8 +57,10 @@ final class FileMentions {
     }
 
     /**
-     * Checks the value of {@code dataPath}, whose 'P' is at the index {@code sign}. Returns true if the value has
-     * escapes or unusual spacing, which this scan can't interpret.
+     * Returns whether the value of {@code dataPath} may refer to files. Also returns true if the value has escapes or
+     * unusual spacing, which this scan can't interpret.
+     *
+     * @param sign the index of the P in {@code dataPath}
      */
     private boolean dataPathMayPoint(byte[] json, int sign) {
         String opening = "Path\":\"";

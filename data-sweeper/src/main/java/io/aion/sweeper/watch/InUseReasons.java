@@ -17,6 +17,9 @@ final class InUseReasons {
         };
     }
 
+    /**
+     * Returns a phrase with a trailing space, such as "for device edge-1 ", or an empty string for an unknown queue.
+     */
     private static String describeQueue(String queue) {
         Names.Instance instance = Names.instanceOf(queue);
         if (instance.number() > 0) {

@@ -19,8 +19,8 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Preserves across a restart what the data-sweeper has learned from the kanban log: which files queued kanban still
- * need, when each file was last needed, and how far the log has been read.
+ * Stores the data-sweeper's view of the kanban log in a file, so that it survives a restart. The file records which
+ * files are still needed by queued kanban, when each file was last needed, and how far the log has been read.
  */
 final class KanbanCheckpoint {
 

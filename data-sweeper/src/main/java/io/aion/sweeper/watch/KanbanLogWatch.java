@@ -20,26 +20,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the kanban log, the stream of all sent kanban (messages), so that the sweeper does not delete a file that a
- * queued kanban refers to. It records in {@link QueuedKanbanState} which kanban were sent and which were handled. If
- * log entries were missed, it records that unknown kanban may be queued.
+ * Follows the kanban log, the stream of all sent kanban, so that the sweeper does not delete a file that a queued
+ * kanban refers to. It records in {@link QueuedKanbanState} which kanban were sent and which were handled. If log
+ * entries were missed, it records that unknown kanban may be queued.
  *
- * <p>That state is incomplete until the reader has <em>caught up</em> with the log. Any of three signs shows this:
- * polls come back empty, an entry was sent just now, or the reader has reached the end offset from {@link #pollEnd}.
+ * <p>That state is incomplete until the reader has <em>caught up</em> with the log. The reader counts as caught up if
+ * polls come back empty, if it reads an entry that was sent just now, or if it reaches the end offset from
+ * {@link #pollEnd}.
  */
 final class KanbanLogWatch implements LogHandler, AutoCloseable {
 
     /**
-     * The reader has caught up when empty polls outnumber non-empty ones by this much. A single empty poll may be
-     * caused by a slow disk, and some senders never pause for long.
+     * The reader has caught up when empty polls outnumber non-empty ones by this much. A single empty poll is not
+     * enough, because a slow disk may cause it. The empty polls need not be consecutive, because some senders never
+     * pause for long.
      */
     private static final int IDLE_POLLS = 5;
-    /** An entry younger than this, in microseconds, shows that the reader has caught up. */
+    /** An entry younger than this shows that the reader has caught up. */
     private static final long RECENT_MICROS = 5_000_000;
-    /** How long the reader counts as caught up without new evidence, in milliseconds. */
+    /** How long the reader counts as caught up without new evidence. */
     static final long CURRENT_MILLIS = 10_000;
 
-    /** How long the pipeline counts as busy after a kanban, in milliseconds. */
+    /** How long {@link #isBusy} stays true after an entry was read. */
     private static final long BUSY_MILLIS = 2_000;
 
     private static final Logger log = LoggerFactory.getLogger(KanbanLogWatch.class);
@@ -83,8 +85,8 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     }
 
     /**
-     * Queries the log's end offset if needed. With a constant flow of kanban without timestamps, nothing else shows
-     * that the reader has caught up.
+     * Queries the log's end offset, if kanban are flowing and the reader was not recently seen to be caught up. If
+     * kanban without timestamps arrive constantly, only this offset shows that the reader has caught up.
      */
     void pollEnd() throws InterruptedException {
         long now = QueuedKanbanState.now();
@@ -149,7 +151,8 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
         for (LogEntry message : entries) {
             sent = Math.max(sent, message.sent());
             boolean mayHaveFiles = mayHaveFiles(message, mentions);
-            // Once caught up, a message without files matters only if it could release a tracked file.
+            // Once the reader has caught up, a message without files matters only if it may report a tracked kanban as
+            // handled.
             if (!caughtUp || mayHaveFiles || tracked.hasWaitingFiles()) {
                 // A message may be a batch, which unpacks to one entry per kanban.
                 for (LogEntry entry : message.unpacked()) {

@@ -21,12 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the files that queued kanban refer to. It learns of each kanban from the log, and forgets the kanban when
- * RabbitMQ's statistics prove that it has left its queue. The log alone is not enough: it does not show deleted kanban,
- * or kanban that a microservice took over gRPC and never answered.
+ * Tracks the files that queued kanban refer to. It learns of each kanban from the kanban log, and forgets the kanban
+ * when RabbitMQ's statistics prove that it has left its queue. The log alone is not enough: it does not show deleted
+ * kanban, or kanban that a microservice took over gRPC and never answered.
  *
  * <p>Kanban are <em>unseen</em> if their log entries were missed. While they may still be queued, all older files are
- * protected. A checkpoint file preserves the tracked state across a restart. A {@code long path} is the hash of a path.
+ * protected. A checkpoint file preserves the tracked state across a restart.
  */
 public final class KanbanWatch implements FilesInUse, AutoCloseable {
 
@@ -49,7 +49,8 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
      * Creates a watcher. Tracking begins with {@link #start()}.
      *
      * @param home AION's home folder
-     * @param checkpointFile the checkpoint file
+     * @param services the path of services.yml
+     * @param management the URL of RabbitMQ's management API
      */
     public KanbanWatch(
             Path home,

@@ -56,7 +56,7 @@ final class QueueDrainWatch {
 
     /** Polls the statistics once. */
     void poll() {
-        // Each queue has a number. These are the numbers of the queues in which kanban may still wait.
+        // The numbers (IDs) of the queues in which tracked kanban may still wait.
         BitSet tracked = state.queueIds();
         if (tracked.isEmpty()) {
             return; // No kanban is tracked, so there is no need to ask RabbitMQ.
@@ -94,7 +94,10 @@ final class QueueDrainWatch {
                 queue.counted() && queue.oneConsumer());
     }
 
-    /** Returns the queues that AMQP confirms to be empty, because the management statistics are a few seconds old. */
+    /**
+     * Returns the queues that are empty according to AMQP. The statistics alone do not prove this, because they are a
+     * few seconds old.
+     */
     private Set<String> confirmEmpty(Collection<String> names) {
         Set<String> empty = new HashSet<>();
         // The shared connection normally delays its reads, which would slow down each of these requests.

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the sweeper's knowledge of which files queued kanban need, and synchronizes access to it. The log reader adds
+ * Records which files are needed by queued kanban, and synchronizes access to these records. The log reader adds
  * kanban, the poller of RabbitMQ's statistics removes them, and sweeps look files up.
  *
  * <p>After a gap in the log or an overflow of the index, the queues may hold <em>unseen</em> kanban, whose files are
@@ -37,6 +37,7 @@ final class QueuedKanbanState {
     private final LastUses uses = new LastUses();
     private final WallClock wall;
     private @Nullable Position position;
+    /** The last time at which kanban were missed, in epoch milliseconds. */
     private long unseenBefore;
     /** The progress in the last checkpoint. Null forces the next checkpoint to be written. */
     private KanbanCheckpoint.@Nullable ReadProgress saved;
@@ -73,7 +74,7 @@ final class QueuedKanbanState {
         unseenBefore = clock.millis();
     }
 
-    /** Returns the time before which unseen kanban may have been sent, as long as they may still be queued. */
+    /** Returns the time before which unseen kanban may have been sent. Returns empty if none can still be queued. */
     synchronized Optional<Long> unseenBefore() {
         return index.hasUnseen() ? Optional.of(unseenBefore) : Optional.empty();
     }
@@ -97,8 +98,8 @@ final class QueuedKanbanState {
             case LogEntryFacts.LoggedRoute.Ended() -> Set.of();
             case LogEntryFacts.LoggedRoute.Into(String queue) -> Set.of(queues.number(queue));
             case LogEntryFacts.LoggedRoute.IntoOne() -> Set.of(Queues.ONE);
-            // ByFile means that services.yml determines the queues. Its routes may have been different when a late
-            // entry was sent.
+            // Derive the queues from services.yml. While the reader is catching up, the queues count as unknown,
+            // because the routes may have changed since the entry was sent.
             case LogEntryFacts.LoggedRoute.ByFile(var service, var key) ->
                 (late ? Optional.<Set<String>>empty() : targets.queuesOf(service, key, now))
                         .map(names -> names.stream().map(queues::number).collect(Collectors.toSet()))

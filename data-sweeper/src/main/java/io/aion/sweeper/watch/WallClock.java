@@ -18,8 +18,10 @@ final class WallClock {
     private final LongSupplier wall;
     private final LongSupplier awake;
     private final LongSupplier up;
+    /** The expected difference between the wall clock and the monotonic clock. */
     private long offset;
     private long windowStart;
+    /** The uptime minus the monotonic time. It grows while the system is suspended. */
     private long suspended;
 
     /**
@@ -39,8 +41,8 @@ final class WallClock {
     }
 
     /**
-     * Returns how far the clock was set since the last call: positive for forward, negative for back, or 0. The call is
-     * cheap.
+     * Returns how far the wall clock has jumped since the last reported jump: positive for forward, negative for back,
+     * or 0. The call is cheap.
      */
     long takeJump() {
         long moved = wall.getAsLong() - awake.getAsLong() - offset;

@@ -6,9 +6,8 @@ import io.aion.topology.Names;
 import java.time.Duration;
 
 /**
- * The intervals and safety margins of {@link KanbanWatch}, which protects files from deletion while queued kanban
- * (messages) refer to them. It learns of the kanban from AION's message log, and polls the queues to see when they have
- * left.
+ * The intervals and safety margins of {@link KanbanWatch}, which protects files from deletion while queued kanban refer
+ * to them. The watch learns of the kanban from the kanban log, and polls the queues to see when the kanban have left.
  *
  * @param every interval between polls of the queues
  * @param delays how old RabbitMQ's statistics may be, and how long a kanban still counts as queued after it has left
@@ -18,16 +17,18 @@ import java.time.Duration;
 public record WatchSettings(Duration every, Delays delays, Duration change, Duration save) {
 
     /**
-     * The defaults. RabbitMQ counts its queues every 5 s and reports within 10 s, so the first delay of 30 s allows for
-     * a busy device. The second delay covers the 10 s that the gRPC gateway may wait for the confirm of an output
-     * before it acknowledges the input. After a crash, up to 5 minutes of the log are read again.
+     * The defaults. RabbitMQ counts its queues every 5 s and reports within 10 s, so a lag of 30 s allows for a busy
+     * device. A kanban counts as queued for 30 s after it has left. That covers the gRPC gateway, which may wait 10 s
+     * for the confirm of an output before it acknowledges the input. After a crash, up to 5 minutes of the log are read
+     * again.
      */
     public static final WatchSettings DEFAULT = new WatchSettings(
             Duration.ofSeconds(5), new Delays(30_000, 30_000), Duration.ofMinutes(1), Duration.ofMinutes(5));
 
     /**
-     * The settings of the log reader. Entries may be batched briefly, because no file is deleted before it is a minute
-     * old. The wait of 20 s for the first entry is ample, because an available stream responds within milliseconds.
+     * The settings of the log reader. It may delay reads by 100 ms to form batches, because no file is deleted before
+     * it is a minute old. It waits 20 s for the first entry, which is ample: an available stream responds within
+     * milliseconds.
      */
     static final LogReaderSettings LOG = new LogReaderSettings(
             Names.LOG,

@@ -1,4 +1,4 @@
-/** Follows RabbitMQ's log stream and queues to determine which files queued kanban still need. */
+/** Follows RabbitMQ's log stream and queues to determine which files are still needed by queued kanban. */
 @NullMarked
 package io.aion.sweeper.watch;
 
