@@ -11,14 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts the field conditions of a query that an index can use. They only narrow the search, because each candidate
- * is later matched against the full query.
+ * Extracts the field conditions of a query that an index can use. The conditions only narrow the search: each candidate
+ * document is later matched against the full query.
  */
 final class Conditions {
 
     /** The values of the equality and {@code $in} conditions, by field. */
     private final Map<String, List<@Nullable Object>> oneOf = new HashMap<>();
-    /** The lower bounds, by field. Like the upper bounds, they are inclusive and apply to values of the same type. */
+    /** The lower bounds, by field. Lower and upper bounds are inclusive, and match only values of the bound's type. */
     private final Map<String, Object> low = new HashMap<>();
 
     private final Map<String, Object> high = new HashMap<>();
@@ -80,7 +80,7 @@ final class Conditions {
 
     private void addEquality(String field, Collection<?> values) {
         for (Object value : values) {
-            // An array may match a field as a whole, but the index holds only single elements.
+            // The index can't look up a regular expression or a whole array, because it holds only single values.
             if (value instanceof Collection<?> || BsonRegularExpression.isRegularExpression(value)) {
                 return;
             }

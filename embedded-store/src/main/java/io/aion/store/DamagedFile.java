@@ -29,7 +29,10 @@ final class DamagedFile {
         return failure != null && isCauseOf(failure.getCause());
     }
 
-    /** Renames the closed file to {@code .damaged}. That replaces an earlier one, so that such files can't fill the disk. */
+    /**
+     * Appends {@code .damaged} to the name of the closed file. Overwrites an earlier damaged file, so that damaged
+     * files can't fill the disk.
+     */
     static void moveAside(Path file, Throwable failure) {
         Path aside = file.resolveSibling(file.getFileName() + ".damaged");
         try {

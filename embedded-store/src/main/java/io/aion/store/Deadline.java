@@ -9,6 +9,7 @@ final class Deadline {
 
     private Deadline() {}
 
+    /** Sets the current thread's deadline. A timeout of 0 means no limit. */
     static void start(long nanos) {
         if (nanos > 0) {
             END.set(System.nanoTime() + nanos);

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A running MongoDB-compatible server. Writes become durable in the order of their acknowledgement, and atomically with
- * their index entries. A write with {@code j: true} is on disk when it is acknowledged, and any other write within
- * {@link StoreOptions#commitEvery()}. There is no authentication, so bind it to loopback.
+ * their index entries. A write with {@code j: true} is on disk when it is acknowledged, and any other write is on disk
+ * within {@link StoreOptions#commitEvery()}. There is no authentication, so bind it to loopback.
  */
 public final class EmbeddedStore implements AutoCloseable {
 
@@ -19,7 +19,7 @@ public final class EmbeddedStore implements AutoCloseable {
     private final StoreFile file;
     private final MongoServer server;
     private final int port;
-    /** Completes with the first failure of the data file, or with null at the close. */
+    /** Completes with the first failure of the data file, or with null when the store is closed. */
     private final CompletableFuture<@Nullable Throwable> stopped;
 
     private EmbeddedStore(
@@ -52,6 +52,7 @@ public final class EmbeddedStore implements AutoCloseable {
             if (options.data() == null || !DamagedFile.isCauseOf(e)) {
                 throw e;
             }
+            // Start again with an empty file, which needs no verification.
             DamagedFile.moveAside(options.data().resolve(StoreFile.NAME), e);
             return start(options, false);
         }
@@ -74,6 +75,7 @@ public final class EmbeddedStore implements AutoCloseable {
             throw new StoreUnavailableException("can't read the data in " + options.data() + ": " + e.getMessage(), e);
         }
         try {
+            // The 1 is the number of threads that accept connections.
             server.bind(new InetSocketAddress(options.bind(), options.port()), 1, WORKERS);
         } catch (RuntimeException e) {
             file.close();

@@ -41,6 +41,7 @@ public final class EmbeddedStoreMain {
         keepOpen(store, options);
     }
 
+    /** Reopens the store on the same port after each failure, with exponential backoff, until the JVM shuts down. */
     private static void keepOpen(EmbeddedStore first, StoreOptions options) throws Exception {
         EmbeddedStore store = first;
         int port = first.port();

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 final class HeapTrimmer {
 
     /**
-     * The growth in bytes that triggers a collection. It is twice the young generation, so an idle store never
-     * collects.
+     * The heap growth that triggers a collection. It is twice the size of the young generation, so that short-lived
+     * garbage alone triggers none.
      */
     private static final long GROWTH = 16 << 20;
 

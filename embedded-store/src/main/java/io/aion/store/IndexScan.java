@@ -22,7 +22,7 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean ordered, boolean 
 
     /** The maximum number of {@code $in} values that are looked up individually. */
     private static final int MAX_RANGES = 10_000;
-    /** With more candidates than this, an index in the requested order is preferred to sorting. */
+    /** If the best index yields more candidates than this, the plan prefers an index that makes sorting unnecessary. */
     private static final int MAX_TO_SORT = 10_000;
 
     long count() {
@@ -30,8 +30,9 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean ordered, boolean 
     }
 
     /**
-     * Chooses the index whose ranges have the fewest entries, and prefers an ordered index on a tie. Returns
-     * {@code null} if no index helps and the query needs a full scan.
+     * Chooses the index whose ranges have the fewest entries. Prefers an index in the requested order on a tie, or if
+     * there would be too many documents to sort. Returns {@code null} if no index helps and the query needs a full
+     * scan.
      */
     static @Nullable IndexScan plan(List<StoreIndex> indexes, Document query, @Nullable Document orderBy) {
         Conditions conditions = Conditions.of(query);
@@ -83,8 +84,8 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean ordered, boolean 
         Object low = conditions.low(next);
         Object high = conditions.high(next);
         boolean bounded = low != null || high != null;
-        // Only a single range is ordered. An index on an array (multikey) gives no order, except by _id, which is never
-        // an array.
+        // A scan is ordered only if it has a single range. An index on an array (multikey) can provide only the order
+        // by _id, because _id is never an array.
         Direction direction = prefixes.size() == 1 && (!index.isMultikey() || next.equals("_id"))
                 ? Direction.of(orderBy, fields, used)
                 : Direction.NONE;

@@ -49,6 +49,7 @@ final class KeyBytes {
             }
             case Instant instant -> {
                 out.write(INSTANT);
+                // Flipping the sign bit makes negative times sort first.
                 addLong(instant.toEpochMilli() ^ Long.MIN_VALUE);
             }
             case BinData data -> {

@@ -14,12 +14,14 @@ import org.h2.mvstore.SingleFileStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * H2's file, written in an order that survives a power cut. A disk may store the blocks between two syncs in any order, and H2
- * syncs only after a commit. This class also syncs:
+ * Writes H2's file in an order that survives a power cut. A disk may store the blocks between two syncs in any order,
+ * and H2 syncs only after a commit. This class also syncs:
  *
  * <ul>
- *   <li>before the last block of a commit. H2 checks only the first and the last, so it would accept a commit with a hole.
- *   <li>before the file's header. If that names an incomplete commit, H2 may go back further than to the last complete one.
+ *   <li>before the last block of a commit. H2 checks only a commit's first and last block, so it would not notice a
+ *     missing block in between.
+ *   <li>before the file's header. If the header points to an incomplete commit, H2 may recover an older commit than the
+ *     last complete one.
  * </ul>
  */
 class OrderedFileStore extends SingleFileStore {

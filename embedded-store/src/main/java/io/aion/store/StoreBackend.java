@@ -56,7 +56,8 @@ final class StoreBackend extends AbstractMongoBackend {
             return super.handleCommand(channel, databaseName, "isMaster", query).append("isWritablePrimary", true);
         }
         if (command.equals("holdFile")) {
-            // `aionctl backup` sends this and may be killed, so the hold ends when its connection closes.
+            // `aionctl backup` sends this command to make the file append-only. aionctl may be killed, so that mode
+            // ends when the connection closes.
             if (holders.add(channel)) {
                 file.hold();
             }

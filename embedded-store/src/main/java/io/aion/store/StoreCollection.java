@@ -32,8 +32,9 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     private static final int DEADLINE_CHECK_INTERVAL = 256;
 
     /**
-     * An empty document that follows a large one until the next insert overwrites it. It makes H2 split the page at
-     * once. Otherwise the next insert would go to the large document's page, and H2 would write that document again.
+     * An empty document that is stored after a large document, until the next insert overwrites it. The placeholder
+     * makes H2 split the page at once. Otherwise the next insert would go to the large document's page, and H2 would
+     * write that document again.
      */
     private static final byte[] PLACEHOLDER = Bson.encode(new Document());
 
@@ -57,7 +58,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         this.metadata = file.metadata();
         this.sizeKey = sizeKeyOf(mapName);
         Long last = documents.lastKey();
-        // The next document overwrites a trailing placeholder.
+        // Positions start at 1. The next document overwrites a trailing placeholder.
         this.nextPosition = last == null ? 1 : endsWithPlaceholder() ? last : last + 1;
     }
 
@@ -104,6 +105,9 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         return candidates(scan, backwards).filter(found -> documentMatchesQuery(found.document(), query));
     }
 
+    /**
+     * Streams the documents of an index scan. Without a scan, streams all documents in insertion order or its reverse.
+     */
     private Stream<Found> candidates(@Nullable IndexScan scan, boolean backwards) {
         Stream<Long> positions;
         if (scan != null) {

@@ -10,7 +10,7 @@ import de.bwaldvogel.mongo.backend.IndexKey;
 import de.bwaldvogel.mongo.oplog.Oplog;
 import java.util.List;
 
-/** A database, which assigns a map in the data file to each collection and index. */
+/** A MongoDB database that stores each collection and each index in its own map of the data file. */
 final class StoreDatabase extends AbstractSynchronizedMongoDatabase<Long> {
 
     /** Maps are named {@code documents/<database>.<collection>} and {@code index/<database>.<collection>/<index>}. */
@@ -29,6 +29,7 @@ final class StoreDatabase extends AbstractSynchronizedMongoDatabase<Long> {
     @Override
     protected Index<Long> openOrCreateUniqueIndex(
             String collectionName, String indexName, List<IndexKey> keys, boolean sparse) {
+        // The argument `true` makes the index unique.
         return new StoreIndex(file, indexMap(collectionName, indexName), indexName, keys, true, sparse);
     }
 

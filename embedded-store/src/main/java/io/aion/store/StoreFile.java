@@ -30,7 +30,7 @@ final class StoreFile implements AutoCloseable {
 
     /** The amount of uncommitted changes in memory that forces a commit. */
     private static final int MAX_UNSAVED_BYTES = 8 << 20;
-    /** The file is compacted, a bounded amount at a time, while its chunks hold less live data than this. */
+    /** The file is compacted while the share of live data in its chunks is below this percentage. */
     private static final int FILL_PERCENT = 50;
 
     private static final int REWRITE_BYTES = 2 << 20;
@@ -77,6 +77,7 @@ final class StoreFile implements AutoCloseable {
         try {
             if (data != null) {
                 Files.createDirectories(data);
+                // Open the file for writing (not read-only) and without an encryption key.
                 disk.open(data.resolve(NAME).toAbsolutePath().toString(), false, null);
                 builder.adoptFileStore(disk);
             }
@@ -249,8 +250,8 @@ final class StoreFile implements AutoCloseable {
             // Interrupt under the lock, because an interrupt during a write would close the file.
             committer.interrupt();
             if (!store.isClosed()) {
-                // Do an empty read first. H2 requires that no read is open at the close, and if a read ended during a
-                // commit, H2 notices that only at the next read.
+                // Do an empty read first. H2 requires all reads to have ended before it closes. If a read ended during
+                // a commit, H2 notices that only at the next read.
                 store.deregisterVersionUsage(store.registerVersionUsage());
                 // Close without compaction: H2 checks its time limit only after moving up to 16 MB, with a sync per
                 // chunk.

@@ -46,7 +46,10 @@ final class StoreIndex extends Index<Long> {
         return isSparse();
     }
 
-    /** Returns whether this is a multikey index on an array, in which a range may contain a position twice. */
+    /**
+     * Returns whether a document has had several keys in this index, as for an array. A range may then contain a
+     * position twice.
+     */
     boolean isMultikey() {
         return multikey;
     }
@@ -81,8 +84,8 @@ final class StoreIndex extends Index<Long> {
     }
 
     /**
-     * Returns whether the index must be built, which is how mongo-java-server uses this method. Clears the entries of
-     * an index whose build was interrupted by a crash.
+     * Returns whether the index must be built: mongo-java-server builds an index if this method returns true. Also
+     * clears the entries of an index whose build was interrupted by a crash.
      */
     @Override
     public boolean isEmpty() {
@@ -176,6 +179,7 @@ final class StoreIndex extends Index<Long> {
         return unique ? bytes.toBytes() : bytes.addPosition(position).toBytes();
     }
 
+    /** Returns whether this index is sparse and the document has none of its fields. */
     private boolean omits(Document document) {
         return isSparse()
                 && keys().stream()

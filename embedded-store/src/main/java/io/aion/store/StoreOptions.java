@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param port port to listen on; 0 chooses a free one
  * @param data folder of the data file; {@code null} keeps everything in memory, for tests
  * @param readyFile file to which the port is written once the store is listening; {@code null} for none
- * @param cacheMegabytes size of the page cache, 1 to 1024. 16 holds the active pages and the upper index levels for a
+ * @param cacheMegabytes size of the page cache, 1 to 1024. 16 MB hold the active pages and the upper index levels for a
  *     million kanban
  * @param commitEvery the commit interval. A crash loses at most this period of writes without {@code j: true}. The
  *     default is 500 ms, because each commit rewrites a path of pages in every changed map
