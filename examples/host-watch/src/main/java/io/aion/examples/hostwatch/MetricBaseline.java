@@ -32,7 +32,10 @@ final class MetricBaseline {
         this.floor = floor;
     }
 
-    /** Returns how many standard deviations the value lies above the mean, and then adds it to the baseline. */
+    /**
+     * Returns how many standard deviations the value lies above the mean, and then adds the value to the baseline.
+     * Returns 0 during the warm-up.
+     */
     double deviations(double value) {
         double deviation = seen < LEARNING ? 0 : (value - mean) / Math.max(floor, Math.sqrt(variance));
         learn(value);
