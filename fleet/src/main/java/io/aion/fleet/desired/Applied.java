@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  *
  * @param changed whether the file differs from the previous one
  * @param faults errors and warnings; if there is an error, nothing was changed
- * @param changes the changes to devices, microservices and edges; empty if only comments or layout differ. Each worker
- *     whose part changes has one entry with the key {@code part}
+ * @param changes the changes to devices, microservices and edges; empty if only comments or layout differ. Each
+ *     {@linkplain WorkerChanges affected worker} adds one entry with the key {@code part}
  * @param workers the changes on each affected worker
  * @param pipelineBefore the microservices of the previous file; empty without changes
  * @param pipelineAfter the microservices of the new file; empty without changes
@@ -52,7 +52,8 @@ public record Applied(
     }
 
     /**
-     * The changes to a worker's part: the services.yml that this device generates for that worker.
+     * The changes for a worker, which is a device that this device manages. The worker's <em>part</em> is the
+     * services.yml that this device generates for it.
      *
      * @param name the worker's name
      * @param changes empty if only order or spelling differs
@@ -88,7 +89,8 @@ public record Applied(
         }
         ServicesFile previous = before.overview();
         ServicesFile next = after.overview();
-        // The overview (the microservices of all devices) lacks the renames that earlier files made, so add them.
+        // An overview lists the microservices of all devices, but lacks the renames that earlier files made. Add those
+        // renames.
         ServicesFile withRenames = previous.following(before.own().orElse(previous));
         return new Applied(
                 changed,

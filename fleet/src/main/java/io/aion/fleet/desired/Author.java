@@ -6,10 +6,10 @@ import java.util.Set;
  * The author of a revision of services.yml.
  *
  * @param name the signed-in user, or the account that ran aionctl; empty if unknown
- * @param via how the change was made: {@code page}, {@code aionctl}, {@code master} for a worker's part,
- *     {@code original} for aion-core's aionctl, {@code rollout} for the rollback of a roll-out, {@code api} for another
- *     program, or {@code file} for an edit of the file or its ConfigMap. Empty for revisions from releases that did not
- *     record it
+ * @param via how the change was made: {@code page}, {@code aionctl}, {@code master} for a file from the device that
+ *     manages this one, {@code original} for the aionctl of aion-core (the original AION), {@code rollout} for the
+ *     rollback of a roll-out, {@code api} for another program, or {@code file} for an edit of the file or its
+ *     ConfigMap. Empty for revisions from releases that did not record it
  */
 public record Author(String name, String via) {
 

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decorates a source of services.yml, such as a ConfigMap, that also carries {@linkplain ServicesSource#bundledFiles
- * accompanying files}. It installs those files before it returns the text, and appends their hash to the text as a
- * comment. A changed file therefore changes the text, which creates a revision, restarts the affected microservices and
- * reaches the worker devices.
+ * accompanying files}. This class installs those files before it returns the text, and appends their hash to the text
+ * as a comment. A change to such a file therefore changes the text, which creates a revision, restarts the affected
+ * microservices and reaches the worker devices.
  */
 public final class DeliveringSource implements ServicesSource {
 
@@ -35,7 +35,7 @@ public final class DeliveringSource implements ServicesSource {
     private final FleetFacts fleet;
     private String deliveredId = "";
 
-    /** Wraps a source, which is closed together with this one. */
+    /** Wraps a source. Closing this object also closes that source. */
     public DeliveringSource(
             ServicesSource source, ServicesDir servicesDir, DeliveredFiles delivered, FleetFacts fleet) {
         this.source = source;
@@ -56,8 +56,9 @@ public final class DeliveringSource implements ServicesSource {
             return content;
         }
         byte[] text = ServicesText.utf8(bytes, limit);
-        // Parse only to find the referenced files. Passing the text as the one already in effect turns an error that
-        // affects only one worker into a warning. Otherwise the text would be invalid, and no file would be delivered.
+        // Parse the text only to find the files that it refers to. An error that affects only one worker must not make
+        // the text invalid, or no file would be delivered. The parser downgrades such an error to a warning if the text
+        // is already in effect, so pass the text as the file in effect too.
         ParsedFile baseline = new ParsedFile(text, SplitFile.invalid(List.of()));
         List<String> referenced = servicesDir.namedBy(ServicesText.parse(text, name(), limit, fleet, baseline));
         Map<String, byte[]> contents = source.bundledFiles();

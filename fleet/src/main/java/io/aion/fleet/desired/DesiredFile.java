@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The <em>source</em> holds the text that the user edits, and a <em>revision</em> is a stored copy of a valid text.
  * {@code SplitFile.own()} is this device's part, and is empty if the text is invalid. A <em>roll-out</em> sends changed
- * parts to the workers in steps. If it is rolled back, the earlier text takes effect again.
+ * parts to the workers in steps. If the roll-out is rolled back, the earlier text takes effect again.
  */
 public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseable {
 
@@ -96,7 +96,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
         file.knownWorkers = fleet.workers();
         file.restore();
         file.reload();
-        // The warning that a file removes all running microservices is not shown after a start.
+        // At startup, do not warn that the file removes all microservices.
         file.faults = FileFaults.withoutEndsEverything(file.faults);
         file.source.watch(file::reload);
         return file;
@@ -120,7 +120,8 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     @Override
     public Optional<MovedEdges> pendingEdges() {
         if (running.pendingEdges().isPresent()) {
-            // On a standby service broker, check whether the active one has put the file into effect by now.
+            // On a standby service broker, check whether the active one has put the file into effect by now. The file
+            // may keep waiting (true), and there is nothing to store.
             activate(true, () -> {});
         }
         return running.pendingEdges();
@@ -134,6 +135,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     @Override
     public synchronized void proceed(MovedEdges drained) {
         if (running.pendingEdges().equals(Optional.of(drained))) {
+            // The queues have drained, so the file must not wait again (false).
             activate(false, this::storeRevision);
         }
     }
@@ -274,8 +276,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
             throw new ApplyException(revisions.failure());
         }
         if (applied.changed()) {
-            // Drop the lasting warning that the file removes all microservices, because the caller sees that in the
-            // result.
+            // The result tells the caller if the file removes all microservices, so drop the stored warning about that.
             faults = FileFaults.withoutEndsEverything(faults);
         }
         return applied;
@@ -292,7 +293,8 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     }
 
     /**
-     * Restores the revision in effect and the pending ones. If none of them is valid, uses the newest valid revision.
+     * Restores the revision in effect and the pending revisions. If none of them is valid, uses the newest valid
+     * revision.
      */
     private void restore() throws IOException {
         for (Revision stored : revisions.currentAndPending()) {
@@ -387,7 +389,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
         pinAndUse(parsed, content);
     }
 
-    /** Writes the versions of the workers' programs into the text, then accepts it. */
+    /** Pins the workers' programs, which writes their versions into the text, and then accepts the text. */
     private void pinAndUse(SplitFile parsed, byte[] content) {
         ParsedFile next = fleet.pinPrograms(
                 new ParsedFile(content, parsed), new ParsedFile(validText, split), source.name(), this::parseAccepted);
@@ -402,9 +404,10 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     }
 
     /**
-     * Puts the last valid file into effect. With {@code mayWait}, it stays pending if queues must drain first.
+     * Puts the last valid file into effect, or marks it as pending.
      *
-     * @param store persists that decision before the listeners are notified
+     * @param mayWait whether the file stays pending if queues must drain first
+     * @param store stores the outcome before the listeners are notified
      */
     private synchronized void activate(boolean mayWait, Runnable store) {
         if (running.offer(split.own().orElseThrow(), mayWait && !revisions.isInEffect(validText), store)) {

@@ -6,8 +6,8 @@ import java.time.Duration;
 /**
  * The settings of {@link DesiredFile}.
  *
- * @param folder the folder of the revisions and, unless another source is used, of {@code services.yml} or
- *     {@code project.yml}
+ * @param folder the folder that holds the revisions. Unless another source is used, it also holds {@code services.yml}
+ *     or {@code project.yml}
  * @param limit the maximum file size in bytes
  * @param revisions the number of files to keep in the subfolder {@code revisions}
  * @param poll the polling interval, for file systems without change notifications

@@ -14,7 +14,7 @@ public interface DesiredState {
 
     /**
      * Registers a listener for each new valid file. Calls are sequential and in order, and the listener must not block.
-     * It is not called for the current file.
+     * The listener is not called for the current file.
      */
     void onChange(Consumer<ServicesFile> listener);
 }

@@ -63,8 +63,8 @@ final class FileFaults {
     }
 
     /**
-     * Turns errors into warnings. Used for errors that only keep one worker from getting its own services.yml (its
-     * part).
+     * Turns errors into warnings. Used for errors whose only effect is that one worker device does not get its
+     * generated services.yml (its part).
      */
     static List<Fault> asWarnings(List<Fault> faults) {
         return faults.stream()
@@ -80,7 +80,7 @@ final class FileFaults {
                 .toList();
     }
 
-    /** Returns a warning if the user is about to replace a file that came from a master. */
+    /** Returns a warning if the text in effect came from a master, the device that manages this one. */
     static Optional<Fault> replacesPart(String name, byte[] inEffect) {
         return DevicePart.masterOf(new String(inEffect, StandardCharsets.UTF_8))
                 .map(master -> new Fault(

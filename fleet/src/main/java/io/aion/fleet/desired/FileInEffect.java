@@ -7,7 +7,8 @@ import io.aion.services.split.SplitFile;
  *
  * @param text the text; empty until there is a valid file
  * @param revision the revision ID; empty if the revision could not be stored
- * @param split the part of each device. It stays the same object until the file or the workers change
+ * @param split the file, split into one services.yml for each device. This stays the same object until the file or the
+ *     workers change
  * @param replacesTakenBack whether services.yml holds a different text, whose roll-out was rolled back
  */
 public record FileInEffect(String text, String revision, SplitFile split, boolean replacesTakenBack) {}

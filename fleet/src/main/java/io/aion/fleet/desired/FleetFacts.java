@@ -8,9 +8,11 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The facts that a master needs to interpret its services.yml: its worker devices, and whether the file's roll-out (its
- * stepwise delivery to them) was rolled back. {@link DesiredFile} holds its lock while it calls these methods, so they
- * must not call it back, except through the {@code parse} argument of {@link #pinPrograms}.
+ * The facts that a master device needs to interpret its services.yml: its worker devices, and whether the file's
+ * roll-out was rolled back. A roll-out delivers a changed file to the workers in steps.
+ *
+ * <p>{@link DesiredFile} holds its lock while it calls these methods. They must therefore not call {@code DesiredFile},
+ * except through the {@code parse} argument of {@link #pinPrograms}.
  */
 public interface FleetFacts {
 
@@ -25,10 +27,13 @@ public interface FleetFacts {
     /** Reloads the stored state, which another service broker may have changed. */
     void reload();
 
-    /** Returns all workers, including removed ones and those that run aion-core. */
+    /** Returns all workers, including removed ones and those that run aion-core, the original AION. */
     List<Worker> workers();
 
-    /** Returns the names of all joined devices, once send-anything has reported them. */
+    /**
+     * Returns the names of all devices that have joined (paired with) this one. Empty until the send-anything service
+     * has reported them.
+     */
     Set<String> joined();
 
     /** Returns whether the newest roll-out was rolled back. */
@@ -41,7 +46,7 @@ public interface FleetFacts {
     void clearRollback(byte[] content);
 
     /**
-     * Adds the versions of the workers' programs to a file.
+     * Writes the versions of the workers' programs into the text of {@code next}.
      *
      * @param name the file name for error messages
      */

@@ -42,7 +42,10 @@ final class FolderSource implements ServicesSource {
         this.poll = poll;
     }
 
-    /** Returns the existing file, or else a dangling link with one of the names, or else the default path. */
+    /**
+     * Returns the first of {@link #NAMES} that exists. Falls back to a dangling link with such a name, and then to
+     * {@code services.yml}.
+     */
     private Path file() {
         return Stream.<Predicate<Path>>of(Files::exists, Files::isSymbolicLink)
                 .flatMap(exists -> NAMES.stream().map(folder::resolve).filter(exists))
@@ -71,7 +74,8 @@ final class FolderSource implements ServicesSource {
 
     private static byte[] read(Path file, long limit) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            // One byte over the limit is enough to report that the file is too large.
+            // One byte over the limit is enough to report that the file is too large. The second bound is the maximum
+            // size of an array.
             return in.readNBytes((int) Math.min(limit + 1, Integer.MAX_VALUE - 8));
         }
     }

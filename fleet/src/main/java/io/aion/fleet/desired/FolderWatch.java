@@ -47,7 +47,6 @@ final class FolderWatch implements AutoCloseable {
         Threads.untilInterrupted(() -> thread.join(CLOSE_MILLIS));
     }
 
-    /** A factory for watch services. */
     interface WatchServices {
         WatchService open() throws IOException;
     }

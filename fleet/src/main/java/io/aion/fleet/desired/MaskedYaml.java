@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /** Replaces the secrets in a valid services.yml with {@code ***}, and leaves the rest of the text unchanged. */
 public final class MaskedYaml {
 
-    /** Matches a comment. It may also match inside a string, which only masks too much. */
+    /** Matches a comment. It may also match inside a string, which is safe: at worst, too much is masked. */
     private static final Pattern COMMENT = Pattern.compile("(?<!\\S)#.*");
     /**
      * Matches a key or a command-line option up to its value, as in {@code token: x} or {@code --token x}. Group 1 is
@@ -90,6 +90,7 @@ public final class MaskedYaml {
         boolean inSecret = false;
         while (comment.find()) {
             String between = text.substring(end, comment.start());
+            // Any text other than whitespace ends the comment block.
             inSecret &= between.isBlank();
             out.append(between).append(inSecret ? "# " + Secrets.HIDDEN : maskComment(comment.group()));
             inSecret |= namesSecret(TRAILING_NAME, comment.group());

@@ -3,10 +3,10 @@ package io.aion.fleet.desired;
 import io.aion.services.split.SplitFile;
 
 /**
- * A {@code services.yml} that describes several devices, and the part of it that each device runs.
+ * The text of a {@code services.yml}, together with the result of splitting it into one part for each device.
  *
  * @param text the UTF-8 text, which must not be modified
- * @param split the parts for the workers that existed when the file was parsed
+ * @param split the parts of this device and of the worker devices that existed when the text was parsed
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record ParsedFile(byte[] text, SplitFile split) {}

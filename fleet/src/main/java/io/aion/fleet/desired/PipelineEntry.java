@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A microservice and its outgoing edges.
+ * A microservice and its outgoing routes (edges).
  *
  * @param name the microservice's name
  * @param nextService the target names by connection key; {@code name@device} for a target on another device

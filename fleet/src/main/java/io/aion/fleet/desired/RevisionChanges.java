@@ -23,12 +23,13 @@ public final class RevisionChanges {
             return Optional.empty();
         }
         Optional<SplitFile> after = parsed(file, id);
+        // The IDs are sorted newest first, so the next ID is the previous revision.
         return parsed(file, ids.get(index + 1))
                 .flatMap(
                         before -> after.map(next -> withWorkerChanges(Applied.between(before, next, true, List.of()))));
     }
 
-    /** Prepends the changes on workers, listing identical changes only once. */
+    /** Returns the changes on worker devices, followed by those on this device. Identical changes appear only once. */
     private static List<Change> withWorkerChanges(Applied applied) {
         Stream<Change> onWorkers = applied.workers().stream().flatMap(worker -> worker.changes().stream());
         return Stream.concat(onWorkers, applied.changes().stream()).distinct().toList();

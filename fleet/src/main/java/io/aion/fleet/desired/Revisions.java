@@ -26,9 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the valid versions of services.yml. Each file name consists of a timestamp and a content hash. Companion files
- * with the same name plus a suffix hold the author, this device's share of the file (its part), and a marker for a
- * revision that is pending, that is, not yet in effect.
+ * Stores the valid versions of services.yml. Each file name consists of a timestamp and a content hash. A revision can
+ * have three companion files, whose names add a suffix:
+ *
+ * <ul>
+ *   <li>its author
+ *   <li>this device's share of the file (its part)
+ *   <li>a marker that the revision is pending, which means not yet in effect
+ * </ul>
  */
 final class Revisions {
 
@@ -37,7 +42,8 @@ final class Revisions {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssSSS'Z'").withZone(ZoneOffset.UTC);
 
     /**
-     * The suffix of the file with a revision's author. Its first line is {@link Author#via}, and its second the name.
+     * The suffix of the file with a revision's author. Its first line is {@link Author#via}, and its second line is the
+     * author's name.
      */
     private static final String AUTHOR_SUFFIX = ".author";
 
@@ -169,7 +175,7 @@ final class Revisions {
         AtomicFile.shared(folder.resolve(id)).write(content);
         AtomicFile.shared(folder.resolve(id + AUTHOR_SUFFIX))
                 .write((author.via() + "\n" + author.name()).getBytes(StandardCharsets.UTF_8));
-        // Keep the newest maxRevisions, and in any case the revision in effect and the pending ones.
+        // Keep the newest maxRevisions revisions. Always keep the revision in effect and the pending ones.
         List<Revision> stored = list();
         for (Revision old : stored.subList(
                 Math.min(Math.max(maxRevisions, currentAndPending().size()), stored.size()), stored.size())) {

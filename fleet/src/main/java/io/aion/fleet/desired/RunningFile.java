@@ -13,9 +13,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * Holds the services.yml that this device is running. That is the last valid file, unless that file
- * {@linkplain MovedEdges moves an edge} (a route between microservices). It then waits for the queues on the old route
- * to drain, so that no kanban misses a receiver or arrives twice.
+ * Holds the services.yml that this device is running, which is normally the last valid file. A new file that
+ * {@linkplain MovedEdges moves an edge} (a route between microservices) stays pending until the queues on the old route
+ * have drained. Otherwise a kanban could miss a receiver or arrive twice.
  */
 final class RunningFile {
 
@@ -36,10 +36,11 @@ final class RunningFile {
     }
 
     /**
-     * Returns the edges that must drain before {@code next} takes effect. Merely inserting a microservice into an edge,
-     * or removing one, normally needs no wait. It does if the sender is in {@link #rejectedSenders}: it resends the
-     * rejected kanban, and its other receivers recognize that duplicate only on the old route. Once such an edge is
-     * pending, it stays in the result.
+     * Returns the edges that must drain before {@code next} takes effect.
+     *
+     * <p>Inserting a microservice into an edge, or removing one from it, normally needs no wait. The exception is a
+     * sender in {@link #rejectedSenders}. Such a sender resends each rejected kanban, and its other receivers recognize
+     * the duplicate only on the old route. Once such an edge is pending, it stays in the result.
      */
     Optional<MovedEdges> edgesToDrain(ServicesFile next) {
         return file.flatMap(running -> MovedEdges.of(running, next, backlogs)
@@ -49,8 +50,8 @@ final class RunningFile {
     }
 
     /**
-     * Replays a stored revision at startup. Later revisions are assumed to be still waiting, because the state of the
-     * queues is not known yet.
+     * Replays a stored revision at startup. The first revision takes effect. A later one that reroutes kanban stays
+     * pending, because the state of the queues is not known yet.
      */
     synchronized void restore(ServicesFile stored) {
         pendingEdges = file.flatMap(running -> MovedEdges.ofInsertions(running, stored));
@@ -67,9 +68,10 @@ final class RunningFile {
     }
 
     /**
-     * Offers the last valid file, and returns whether the running file has changed.
+     * Puts the file into effect, or marks it as pending. Returns whether the running file has changed.
      *
-     * @param store stores the decision before any listener acts on it
+     * @param mayWait whether the file stays pending if queues must drain first
+     * @param store stores the outcome before any listener acts on it
      */
     synchronized boolean offer(ServicesFile next, boolean mayWait, Runnable store) {
         pendingEdges = mayWait ? edgesToDrain(next) : Optional.empty();

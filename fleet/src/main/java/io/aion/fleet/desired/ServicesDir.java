@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The folder in which microservices find the files that accompany {@code services.yml}, such as programs and pages.
- * {@link #namedBy(SplitFile)} lists the files that a client should upload with a services.yml. {@link #usedBy(byte[])}
- * serves a client that uploads nothing, so that it can warn about misplaced files.
+ * The folder in which microservices find the files that accompany {@code services.yml}, such as programs and pages. A
+ * client that uploads such files gets their list from {@link #namedBy(SplitFile)}. A client that uploads nothing calls
+ * {@link #usedBy(byte[])} to warn about misplaced files.
  *
  * <p>The folder is a fixed setting. It is not derived from the applied file's location, which may be {@code /tmp},
  * another machine, or a folder that AION cannot read.
@@ -55,7 +55,8 @@ public record ServicesDir(Path folder, Path home, boolean local) {
     }
 
     /**
-     * Returns the accompanying files and folders that this device or a worker would read; none if the file is invalid.
+     * Returns the accompanying files and folders that this device or one of its worker devices would read. Returns none
+     * if services.yml is invalid.
      */
     public List<String> namedBy(SplitFile split) {
         ServicesFile own = split.own().orElse(ServicesFile.empty());
@@ -90,8 +91,8 @@ public record ServicesDir(Path folder, Path home, boolean local) {
     }
 
     /**
-     * Returns the programs that this worker device has yet to fetch from its master. Pods need only the programs in
-     * this folder, not those in {@code AION_HOME}.
+     * Returns the programs that this worker device has yet to fetch from its master. If microservices run as pods, only
+     * the programs in this folder count, and not those in {@code AION_HOME}.
      *
      * @param programs the version ID of each program folder; {@code none} for a folder that is not delivered
      */
@@ -105,8 +106,8 @@ public record ServicesDir(Path folder, Path home, boolean local) {
     }
 
     /**
-     * Returns the command's program if it is expected in this folder: it is a relative path such as {@code ./run}, and
-     * exists neither in the microservice's working directory nor in that directory's parent.
+     * Returns the command's program if it is expected in this folder. That applies to a relative path such as
+     * {@code ./run} that exists neither in the microservice's working directory nor in that directory's parent.
      */
     private Stream<String> program(Microservice service) {
         Path directory = home.resolve(service.position().folder()).resolve(service.directoryPath());

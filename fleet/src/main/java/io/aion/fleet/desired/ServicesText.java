@@ -41,11 +41,12 @@ public final class ServicesText {
     }
 
     /**
-     * Parses a file and splits it for this device and its workers.
+     * Parses a file, and splits it into one services.yml (a part) for this device and one for each of its worker
+     * devices.
      *
      * @param limit the maximum size in bytes
-     * @param inEffect the running file. An error that a worker already has with it, such as a missing secret, does not
-     *     block the new file for the other devices
+     * @param inEffect the running file. If a worker already has an error with that file, such as a missing secret, the
+     *     same error does not block the new file for the other devices
      */
     static SplitFile parse(byte[] content, String name, long limit, FleetFacts fleet, ParsedFile inEffect) {
         if (content.length > limit) {
@@ -66,12 +67,13 @@ public final class ServicesText {
                 : LostWorkersCheck.errors(
                         content, name, fleet.workers(), inEffect.split().workers());
         if (!lostWorkers.isEmpty()) {
-            // The parser has warned at the same positions, less specifically. Keep only the errors there.
+            // The parser has issued less specific warnings at the same positions. Drop those warnings.
             Stream<Fault> others = split.faults().stream()
                     .filter(fault -> lostWorkers.stream()
                             .noneMatch(error -> error.line() == fault.line() && error.column() == fault.column()));
             return SplitFile.invalid(Stream.concat(lostWorkers.stream(), others).toList());
         }
+        // own() is this device's part, and is empty if the whole file is invalid.
         if (split.own().isEmpty() || !Applied.anyError(split.faults())) {
             return split;
         }

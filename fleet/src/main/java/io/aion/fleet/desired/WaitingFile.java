@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A valid services.yml that moves an edge (a route between two microservices). It takes effect only after the queues of
- * the old route have drained.
+ * Controls a <em>pending</em> services.yml: a valid file that moves an edge (a route between two microservices). Such a
+ * file takes effect only after the queues of the old route have drained.
  */
 public interface WaitingFile {
 
-    /** Returns the edges that must drain, or empty if no file is waiting. */
+    /** Returns the edges that must drain, or empty if no file is pending. */
     Optional<MovedEdges> pendingEdges();
 
     /**

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 record BlockDevice(Path folder) {
 
-    /** In {@code stat}, a sector has this size on every disk. */
+    /** The sector size in the sysfs file {@code stat}, which is the same for every disk. */
     private static final int SECTOR_BYTES = 512;
 
     private static final int SECTORS_WRITTEN_FIELD = 6;

@@ -22,7 +22,7 @@ final class DiskSpaceTroubles {
 
     /**
      * Returns the alerts for the service broker's storage report: full queues, full or active disk buffers, low disk
-     * space, and dropped messages. An alarm is "blind" if a full buffer keeps its data from arriving.
+     * space, and dropped messages. An alarm rule is "blind" if a full buffer keeps its input from arriving.
      */
     static List<DeviceTrouble> of(Room room) {
         List<DeviceTrouble> alerts = new ArrayList<>();

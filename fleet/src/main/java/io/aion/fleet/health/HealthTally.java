@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Builds this device's health report, and accumulates the counters in it. During a roll-out, the master compares its
  * workers (the devices that it manages) by these counters.
  *
- * <p>"Parked" and "dead" both mean dead letters, and the "board" is the live status of queues and instances. Times are
- * monotonic milliseconds.
+ * <p>In {@link HealthFacts}, "parked" means dead letters, and the "board" is the live status of queues and instances.
+ * Times are monotonic milliseconds.
  */
 final class HealthTally {
 
@@ -51,7 +51,6 @@ final class HealthTally {
         }
     }
 
-    /** The counters of one microservice. */
     private static final class Tally {
 
         private final Counter handled = new Counter();
@@ -141,7 +140,8 @@ final class HealthTally {
                 }
             }
         }
-        // An empty map despite dead letters means that the per-service counts were not read. Keep the old ones then.
+        // If there are dead letters but the map is empty, the per-service counts were not read. Keep the old counts in
+        // that case.
         if (deadCount == 0 || !facts.parked().isEmpty()) {
             lastParked = facts.parked();
         }

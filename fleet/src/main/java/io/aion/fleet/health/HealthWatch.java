@@ -50,13 +50,13 @@ public final class HealthWatch {
     private volatile @Nullable WorkerHealth latest;
     private long checkedAtMs = -CHECK_INTERVAL.toMillis();
     private HealthFacts facts = HealthFacts.NONE;
-    /** The number of parked messages (dead letters) when their details were last read. */
+    /** The total number of dead letters when their details were last read. */
     private long parkedWhenRead;
 
     /**
      * Creates a watcher.
      *
-     * @param homeAlerts finds the alerts that no service reports
+     * @param homeAlerts finds the alerts that no service reports, such as a read-only disk
      */
     public HealthWatch(HealthSource api, Function<HealthFacts.Board, List<DeviceTrouble>> homeAlerts, Clock clock) {
         this.api = api;
@@ -76,6 +76,7 @@ public final class HealthWatch {
             checkedAtMs = now;
             Thread.ofVirtual().name("health-watch").start(() -> {
                 try {
+                    // Include the dead-letter details (true).
                     check(true);
                     onUpdate.run();
                 } finally {
@@ -90,7 +91,8 @@ public final class HealthWatch {
     /**
      * Returns a result that is at most 2 s old, and runs a check if necessary.
      *
-     * @param readDead whether to group dead letters by microservice. Reading them briefly hides them from other readers
+     * @param readDead whether to group dead letters by microservice. While the dead letters are being read, other
+     *     readers briefly can't see them
      */
     public synchronized WorkerHealth current(boolean readDead) {
         WorkerHealth health = latest;
@@ -102,8 +104,8 @@ public final class HealthWatch {
     }
 
     /**
-     * Returns the current health within 1 s. On timeout, returns the previous result only if it has an alert, because
-     * an old healthy result proves nothing.
+     * Returns the current health, without dead-letter details, within 1 s. On timeout, returns the previous result only
+     * if it has an alert, because an old healthy result proves nothing.
      */
     public Optional<WorkerHealth> currentWithTimeout() {
         return CompletableFuture.supplyAsync(() -> Optional.of(current(false)), Thread::startVirtualThread)
@@ -157,13 +159,15 @@ public final class HealthWatch {
     }
 
     /**
-     * Returns the dead letters by microservice. Fetches them only if their total has changed, and they are wanted now
-     * or were fetched before. {@code uncountedMs} is null while RabbitMQ reports its queue lengths.
+     * Returns the dead letters by microservice. Fetches them only if their total has changed, and only if the caller
+     * asks for them or an earlier check has fetched them. {@code uncountedMs} is null while RabbitMQ reports its queue
+     * lengths.
      */
     private Map<String, HealthFacts.Parked> parked(HealthFacts.Board board, boolean readDead) {
         if (board.uncountedMs() == null && board.parked() == 0) {
-            // There are no dead letters, so do not fetch the list. It could already show new ones. If those were
-            // deleted before the total counted them, they would stay in the cache.
+            // The total is 0, so do not fetch the list. The list could contain dead letters that the total does not
+            // count yet. If those were then deleted, the total would never change, and the cached list would stay
+            // outdated.
             parkedWhenRead = 0;
             return Map.of();
         }

@@ -117,8 +117,8 @@ public final class HomeWatch {
     }
 
     /**
-     * Returns the folder whose disk is watched. Prefers the subfolder {@code devices}: in a container it is a writable
-     * volume on the real disk, and its parent is not.
+     * Returns the folder whose disk is watched. Prefers the subfolder {@code devices}: in a container, that subfolder
+     * is a writable volume on the real disk, whereas {@code AION_HOME} itself is not.
      */
     private static Path folderOf(AionHome home) {
         return Files.exists(home.devices()) ? home.devices() : home.root();

@@ -41,7 +41,7 @@ final class Troubles {
     private static final long UNCOUNTED_MS = 12_000;
     /**
      * The report age at which a worker counts as unreachable. Checking for the state {@code away} is not enough,
-     * because a worker with an invalid part has another state.
+     * because a worker whose generated services.yml is invalid reports another state.
      */
     private static final long UNREACHABLE_MS = 30_000;
 
@@ -139,7 +139,7 @@ final class Troubles {
         for (Instance worst : worstInstances(facts)) {
             String name = worst.service();
             PipelineTrouble kind = kindOf(worst);
-            // Rules cannot run without status-kanban, whose outage has its own alert.
+            // Rules run inside status-kanban. If that service is down, its own alert already covers them.
             boolean secondary =
                     worst.cause().equals("rule-not-run") && facts.silent().containsKey("status-kanban");
             if (kind != PipelineTrouble.NONE && !secondary) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class WearAdvice {
 
-    /** The minimum rate in kanban per second. A slower edge cannot explain the writes. */
+    /** A slower edge cannot explain the writes. */
     private static final double MIN_RATE = 0.1;
 
     private record Edge(String from, String to, double rate) {}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps a day of samples of a disk's write counter, about a minute apart. Times are monotonic milliseconds. */
 final class WriteHistory {
 
-    /** The limit in bytes per day. At this rate, a card rated for 30 TB lasts 8 years. */
+    /** At this rate, a card rated for 30 TB lasts 8 years. */
     static final long LIMIT = 10_000_000_000L;
 
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
@@ -26,7 +26,8 @@ final class WriteHistory {
     private final List<Reading> readings = new ArrayList<>();
 
     void add(long now, long bytes) {
-        // The counter of a 32-bit kernel wraps.
+        // Drop the samples that are older than a day. Also drop those with a higher count: the counter of a 32-bit
+        // kernel wraps.
         readings.removeIf(old -> now - old.at() > DAY_MS || old.bytes() > bytes);
         readings.add(new Reading(now, bytes));
     }
@@ -38,7 +39,10 @@ final class WriteHistory {
         return last < 1 ? null : rate(Math.max(0, last - READINGS_PER_HOUR), last);
     }
 
-    /** Returns whether the rate exceeds the limit for more than a short burst. */
+    /**
+     * Returns whether the last hour's rate exceeds the limit for more than a short burst. Either each of the last ten
+     * minutes must exceed the limit, or the retained samples must add up to more than a day's limit.
+     */
     boolean exceedsLimit() {
         int last = readings.size() - 1;
         boolean sustained = last >= SUSTAINED_MINUTES

@@ -16,9 +16,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Sends a notification when a health alert is raised or cleared, as a kanban to the microservice that services.yml
- * names for this. {@link OpenTroubles} decides which are due. Sent alerts are stored, so that a restart does not repeat
- * them. Log lines call a notification a "call for help". Not thread-safe.
+ * Sends a notification when a health alert is raised or cleared. A notification is a kanban to the microservice that
+ * the {@code trouble} section of services.yml names. {@link OpenTroubles} decides which notifications are due. Sent
+ * alerts are stored, so that a restart does not repeat them. Log lines call a notification a "call for help". Not
+ * thread-safe.
  */
 public final class AlertNotifications {
 
@@ -52,12 +53,14 @@ public final class AlertNotifications {
     }
 
     /**
-     * Sends the due notifications. Returns why one could not be sent, or an empty string. The time is milliseconds
-     * since startup.
+     * Sends the due notifications.
+     *
+     * @param now milliseconds since startup
+     * @return the reason why a notification could not be sent, or an empty string
      */
     public String sendDue(String service, List<DeviceTrouble> troubles, long now) {
-        // Send nothing while the local RabbitMQ blocks publishers. It would keep every attempt, and deliver them all
-        // later.
+        // Send nothing while the local RabbitMQ blocks publishers. RabbitMQ would buffer every attempt, and later
+        // deliver them all as duplicates.
         boolean blocked = troubles.stream()
                 .anyMatch(alert -> alert.worker().isEmpty() && alert.kind() == PipelineTrouble.BLOCKED);
         for (TroubleNotification notification :

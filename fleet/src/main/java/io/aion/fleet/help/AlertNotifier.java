@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks the device's health every 10 s, sends alert notifications through microservices, and sends a heartbeat to an
- * external monitor. It queries no service unless services.yml configures these in its {@code trouble} section.
+ * external monitor. The health check runs only if the {@code trouble} section of services.yml configures notifications
+ * or a heartbeat.
  */
 public final class AlertNotifier implements AutoCloseable {
 
@@ -105,8 +106,10 @@ public final class AlertNotifier implements AutoCloseable {
             heartbeat.beat("", now);
             return;
         }
+        // Include the dead-letter details (true).
         WorkerHealth current = health.current(true);
-        // Alerts about the microservices that deliver the notifications are not sent: each could trigger another.
+        // Do not send alerts about the microservices that deliver the notifications: each notification could trigger
+        // another alert.
         NotificationRoute route = NotificationRoute.of(services);
         sendFailure = targets.to().isEmpty()
                 ? ""

@@ -53,11 +53,13 @@ public record AlertPublisher(BrokerAddress address, ManagementQueues management,
             throws IOException, InterruptedException, TimeoutException {
         // Address the input queue of the microservice's first instance.
         Target target = Target.before(service, 1);
-        // A new exchange briefly has no binding. RabbitMQ would confirm the kanban, but park it as unrouted.
+        // A new exchange briefly has no binding. RabbitMQ would confirm the kanban, but move it to the queue for
+        // unrouted kanban.
         if (!mayBeBound(target)) {
             throw new IOException("its queue is not bound yet");
         }
         String id = KanbanId.first(clock);
+        // The kanban starts a new flow, so its ID is also the flow's ID, and it has no parents.
         Function<String, AMQP.BasicProperties> properties = sender -> TrailHeaders.write(
                 new Trail(id, id, List.of(), sender, 0, Micros.now(clock), 0, 0, ""), KanbanCodec.JSON);
         channel.confirmSelect();
@@ -67,7 +69,10 @@ public record AlertPublisher(BrokerAddress address, ManagementQueues management,
         channel.basicPublish("", Names.LOG, DirectCopy.of(properties.apply(ByHand.SERVICE), target.exchange()), body);
     }
 
-    /** Assumes a binding if the management API is down, because publishing may still work. */
+    /**
+     * Returns whether the target has a binding. Assumes so if RabbitMQ's management API is down, because publishing may
+     * still work.
+     */
     private boolean mayBeBound(Target target) {
         try {
             return management.isBound(target);

@@ -29,7 +29,7 @@ public final class EventPlan {
      */
     public record DueEvent(boolean warning, String reason, String message) {}
 
-    /** An open alert. Its next Event is due at {@code dueAt}. If {@code raised}, its end needs a "Cleared" Event. */
+    /** An open alert. Its next Event is due at {@code dueAt}. */
     private record TrackedAlert(String title, String reason, long dueAt, boolean raised) {}
 
     private final Map<String, TrackedAlert> tracked = new HashMap<>();

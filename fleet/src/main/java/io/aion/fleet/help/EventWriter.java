@@ -22,12 +22,12 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Creates Kubernetes Events on the service broker's Deployment, using this pod's service account. It sends a plain
- * POST, so that send-anything needs no Kubernetes client.
+ * Creates Kubernetes Events on the service broker's Deployment, using this pod's service account. Uses a plain POST, so
+ * that the send-anything service needs no Kubernetes client.
  */
 public record EventWriter(Clock clock) implements Consumer<DueEvent> {
 
-    /** The folder of the service account's files. The kubelet renews them, so each call reads them. */
+    /** The folder of the service account's files. The kubelet renews these files, so each call reads them again. */
     public static final String ACCOUNT_FOLDER = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -50,6 +50,10 @@ final class Heartbeat {
         return failure;
     }
 
+    /**
+     * Calls the URL through the proxy, if one is set, and directly if that fails. Returns an error message, or an empty
+     * string.
+     */
     private String call(String url) {
         if (!(proxy instanceof HeartbeatProxy httpProxy)) {
             return callDirectly(url);

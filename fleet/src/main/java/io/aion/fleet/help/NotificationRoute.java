@@ -22,8 +22,9 @@ record NotificationRoute(Set<String> services) {
     private static final Pattern INSTANCE = Pattern.compile("^(.+)-\\d{3}(?:\\.\\d+)?$");
 
     /**
-     * The alerts that do not stop the heartbeat, unless they are about one of these microservices. They can last for
-     * weeks on a working device, and the monitor could not notice a real failure meanwhile.
+     * The alerts that do not stop the heartbeat, unless they are about a microservice of this route. Such alerts can
+     * last for weeks on a working device. If they stopped the heartbeat, the monitor could not notice a real failure
+     * during that time.
      */
     private static final Set<PipelineTrouble> TOLERATED =
             Set.of(PipelineTrouble.DEAD, PipelineTrouble.WEAR, PipelineTrouble.ROLLOUT, PipelineTrouble.REFUSED_FILE);
@@ -35,8 +36,8 @@ record NotificationRoute(Set<String> services) {
     }
 
     /**
-     * Returns whether an alert of this device, not of a worker, is about one of these microservices. A one-time alert,
-     * which has a time in {@code at}, may name an instance instead.
+     * Returns whether the alert is about a microservice of this route on this device. A one-time alert has a time in
+     * {@code at}, and its subject may be an instance of the microservice.
      */
     boolean isAffectedBy(DeviceTrouble trouble) {
         return trouble.worker().isEmpty()
@@ -52,8 +53,8 @@ record NotificationRoute(Set<String> services) {
     }
 
     /**
-     * Returns whether the alert stops the heartbeat. A missing heartbeat reaches the operator even if notifications do
-     * not. One-time alerts and the alerts of workers never stop it.
+     * Returns whether the alert stops the heartbeat. A missing heartbeat reaches the operator even if notifications
+     * can't be delivered. One-time alerts and the alerts of workers never stop the heartbeat.
      */
     boolean stopsHeartbeat(DeviceTrouble trouble) {
         PipelineTrouble kind = trouble.kind();

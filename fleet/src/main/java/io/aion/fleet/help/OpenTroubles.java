@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Debounces health alerts ("troubles"), so that each is raised once and cleared once. A one-time alert such as a
- * restart, which has a time in {@code at}, is only raised. Times are milliseconds since startup.
+ * Debounces health alerts ("troubles"), so that each is raised once and cleared once. A one-time alert, such as a
+ * restart, has a time in {@code at} and is never reported as cleared. Times are milliseconds since startup.
  *
  * <p>An alert's {@code worker} is the affected device, and is empty for this device. Its {@code subject} is the
  * affected microservice, page or server (such as RabbitMQ), and is empty for the whole device.
@@ -29,7 +29,7 @@ final class OpenTroubles {
 
     private final Map<List<String>, TrackedTrouble> open = new LinkedHashMap<>();
 
-    /** An alert is SEEN while it settles, DUE until its notification has been sent, and RAISED afterwards. */
+    /** An alert is SEEN during its raise delay, DUE until its notification has been sent, and RAISED afterwards. */
     private enum Phase {
         SEEN,
         DUE,
@@ -39,10 +39,9 @@ final class OpenTroubles {
     /**
      * The debounce settings of an alert.
      *
-     * @param topic alerts with the same topic are merged. For example, a crash loop alternates between down and
-     *     crashing
+     * @param topic alerts in the same group are merged. For example, a crash loop alternates between down and crashing
      * @param settle the seconds for which an alert must last before it is raised
-     * @param calm the seconds for which it must be absent before it is cleared
+     * @param calm the seconds for which the alert must be absent before it is cleared
      */
     private record Timing(String topic, long settle, long calm) {
 
@@ -52,9 +51,9 @@ final class OpenTroubles {
                 // A hung connector is restarted within this time.
                 case STUCK -> new Timing("slow", 80, 60);
                 case OUTAGE, BEHIND, CANT_JUDGE -> new Timing("slow", 30, 60);
-                // Wait longer, because the cause may still appear as one of the alerts above.
+                // Wait longer, so that the cause of the dead letters can be raised first, as one of the alerts above.
                 case DEAD -> new Timing("dead", 60, 30);
-                // A hung server is restarted after 2 minutes, and that is reported instead.
+                // A hung server is restarted after 2 minutes. Wait for that, so that only the restart is reported.
                 case UNKNOWN, BLOCKED, LOG_BEHIND -> new Timing(SERVER_TOPIC, 150, 60);
                 // Allow time for a reboot.
                 case AWAY -> new Timing("away", 90, 30);
@@ -104,8 +103,8 @@ final class OpenTroubles {
     }
 
     /**
-     * Processes the current alerts, and returns the due notifications. Each is returned until it is marked as
-     * {@linkplain #markSent sent}.
+     * Processes the current alerts, and returns the due notifications. Every call returns a notification again until it
+     * is marked as {@linkplain #markSent sent}.
      */
     List<TroubleNotification> update(List<DeviceTrouble> current, long now, Instant date) {
         current.forEach(trouble -> track(trouble, now, date));
@@ -147,7 +146,7 @@ final class OpenTroubles {
 
     private void track(DeviceTrouble trouble, long now, Instant date) {
         if (open.get(key(trouble)) instanceof TrackedTrouble entry) {
-            // Alerts arrive most severe first, so keep the first one with this key in each update.
+            // Several alerts can have the same key. They arrive most severe first, so keep the first of each update.
             if (entry.phase == Phase.SEEN && entry.lastSeen < now) {
                 entry.trouble = trouble;
             }
@@ -162,8 +161,8 @@ final class OpenTroubles {
     }
 
     /**
-     * Returns whether a restart may have fixed a pending alert, whose delay then starts again. Restarting an instance
-     * affects only its own microservice.
+     * Returns whether a restart may have fixed an alert that is not raised yet. The caller then restarts that alert's
+     * raise delay. Restarting an instance affects only its own microservice.
      */
     private static boolean mayBeFixedBy(DeviceTrouble restart, TrackedTrouble entry) {
         if (entry.phase == Phase.RAISED || !entry.trouble.worker().equals(restart.worker())) {
@@ -192,7 +191,7 @@ final class OpenTroubles {
                                         open.containsKey(List.of(topic, trouble.worker(), trouble.subject(), ""))));
     }
 
-    /** Returns whether the other alert makes this one unobservable, so that it must not be cleared. */
+    /** Returns whether {@code other} makes {@code trouble} unobservable. An unobservable alert must not be cleared. */
     private static boolean hides(DeviceTrouble other, DeviceTrouble trouble) {
         return (is(other, PipelineTrouble.AWAY) || is(other, PipelineTrouble.UNKNOWN))
                 && (other.worker().isEmpty() || other.worker().equals(trouble.worker()));
@@ -207,8 +206,8 @@ final class OpenTroubles {
     }
 
     private static List<String> key(DeviceTrouble trouble) {
-        // One failure of RabbitMQ causes the alerts unknown, blocked and log-behind. Only the first has a subject, so
-        // drop it to give all three the same key.
+        // One failure of RabbitMQ causes the alerts UNKNOWN, BLOCKED and LOG_BEHIND. Only UNKNOWN has a subject. Drop
+        // that subject, so that all three alerts have the same key.
         String subject = trouble.subject().equals("RabbitMQ") ? "" : trouble.subject();
         return List.of(Timing.of(trouble).topic(), trouble.worker(), subject, trouble.at());
     }

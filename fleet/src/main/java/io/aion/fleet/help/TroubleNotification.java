@@ -7,13 +7,13 @@ import java.util.Map;
 /**
  * A notification that a health alert was raised or cleared.
  *
- * @param since when AION first saw the alert; unchanged when it is cleared
+ * @param since when AION first saw the alert; the same in the notifications that raise and clear it
  */
 record TroubleNotification(DeviceTrouble trouble, Instant since, boolean cleared) {
 
     /**
-     * Builds the kanban's metadata. The field {@code alarm} matches the output of an alarm rule, so one mail template
-     * serves both.
+     * Builds the kanban's metadata. The field {@code alarm} has the same format as the output of an alarm rule, so that
+     * one mail template serves health alerts and alarms.
      */
     Map<String, Object> metadata(String thisDevice) {
         String device = trouble.worker().isEmpty() ? thisDevice : trouble.worker();

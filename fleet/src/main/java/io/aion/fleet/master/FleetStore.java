@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A master's persistent fleet state: the workers, their parts of services.yml, their programs, and the newest roll-out.
+ * The persistent state of a master, which is a device that manages other devices (its workers). Holds the list of
+ * workers, the record of the files sent to them, their programs, and the newest roll-out of a changed services.yml.
  */
 public final class FleetStore implements FleetFacts {
 
@@ -35,7 +36,10 @@ public final class FleetStore implements FleetFacts {
         this.programs = programs;
     }
 
-    /** Creates a store whose folder, directly below AION's home, also contains the programs. */
+    /**
+     * Creates a store for a folder directly below {@code AION_HOME}. The folder also serves as
+     * {@code AION_SERVICES_DIR}.
+     */
     public FleetStore(Path folder) {
         this(folder, new Programs(folder.resolve("..").normalize(), folder));
     }

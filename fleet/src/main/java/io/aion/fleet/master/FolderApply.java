@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies a services.yml together with its accompanying files. These come from the {@link ProgramStore}: aionctl has
- * uploaded them, a worker has fetched them from its master, or they belong to a revision. A <em>pin</em> is a note in
- * the text that records which version of such files belongs to it.
+ * Applies a services.yml together with its accompanying files, which come from the {@link ProgramStore}. The store
+ * holds the files that aionctl has uploaded, that a worker device has fetched from its master, or that belong to an
+ * earlier revision. A <em>pin</em> is a comment in services.yml that records the version of such files.
  */
 public final class FolderApply {
 
@@ -60,8 +60,10 @@ public final class FolderApply {
     }
 
     /**
-     * Installs the files and calls {@link ProgramApply#apply}. Installs nothing if services.yml is rejected, or if the
-     * current text fails the test {@code expected}, which detects a concurrent change.
+     * Installs the files and calls {@link ProgramApply#apply}. Installs nothing if services.yml is rejected or was
+     * changed concurrently.
+     *
+     * @param expected tests whether the current text is the one on which the new text is based
      */
     public synchronized Applied apply(
             byte[] text, String upload, boolean rollback, Predicate<byte[]> expected, Author author)
@@ -79,7 +81,7 @@ public final class FolderApply {
                 throw new ApplyException("the files beside services.yml can't be written to " + servicesDir.folder()
                         + ": " + (e instanceof FileSystemException ? e.toString() : e.getMessage()));
             }
-            // Log the warnings too, because no user sees the result on a worker.
+            // Also log the warnings, because on a worker device no user sees the result.
             steps.stream()
                     .filter(step -> step.action() == Action.KEEP)
                     .forEach(step -> LOG.warn("{}", keptWarning(step)));
@@ -92,8 +94,8 @@ public final class FolderApply {
     }
 
     /**
-     * Plans the file changes. The files come from the upload, or else from the pins of a master's text or of a
-     * rollback.
+     * Plans the file changes. The files come from the upload, if there is one. Otherwise they come from the pins in the
+     * text, if the text is from a master or is a rollback.
      */
     private List<FileStep> plan(byte[] text, String upload, boolean rollback) throws IOException {
         List<ProgramFile> offered = new ArrayList<>();
@@ -113,9 +115,9 @@ public final class FolderApply {
     }
 
     /**
-     * Returns the files of one pin that a worker must install in {@code AION_SERVICES_DIR}. Data files are always
-     * installed. A program is installed only for pods, which see only that folder; a local process runs it from the
-     * store.
+     * Returns the files of one pin that a worker device must install in {@code AION_SERVICES_DIR}. Data files are
+     * always installed. A program is installed only for pods, because they see only that folder. A local process runs
+     * the program from the store.
      */
     private List<ProgramFile> fetchedFiles(String name, String id) throws IOException {
         if (ProgramFolders.copiedPath(name).isPresent()) {

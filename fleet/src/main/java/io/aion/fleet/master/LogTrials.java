@@ -11,13 +11,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Dry-runs the changed rules of a roll-out on a worker's logged kanban. */
+/**
+ * Starts dry runs ("trials") for a roll-out. A dry run passes a worker device's logged kanban through the changed
+ * rules.
+ */
 @FunctionalInterface
 public interface LogTrials {
 
     /**
-     * Starts a dry run over the 24 hours before {@code until}. Cancelling the future stops it. On failure, the cause's
-     * message gives the reason.
+     * Starts a dry run over the 24 hours before {@code until}. Cancelling the future stops the dry run. On failure, the
+     * cause's message gives the reason.
      *
      * @param earlier the ID of the revision to compare with
      */

@@ -27,8 +27,8 @@ final class MissingPins {
     private MissingPins() {}
 
     /**
-     * Adds the missing pins to a file that was edited on disk, or whose worker joined later. If a program folder cannot
-     * be distributed, the workers that need it get no new services.yml.
+     * Adds the missing pins to a file that was edited on disk, or that names a worker that joined later. If a program
+     * folder cannot be distributed, the workers that need it get no new services.yml.
      *
      * @param inEffect the running file. Its pins are kept if the text is the same, so that a restart does not deploy
      *     half-edited programs

@@ -19,14 +19,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages the worker devices that run aion-core, the original Go implementation of AION. They are not authenticated,
- * confirm nothing and report no health, so {@link Workers} and roll-outs exclude them. Each gets its part (the
- * services.yml generated for it) as soon as that changes.
+ * confirm nothing and report no health, so {@link Workers} and roll-outs exclude them. Each such worker gets its part
+ * (the services.yml generated for it) as soon as the part changes.
  */
 public final class OriginalWorkers {
 
     private static final Logger log = LoggerFactory.getLogger(OriginalWorkers.class);
 
-    /** Limits the workers, because every apply generates a part for each. */
+    /** Limits the number of workers, because every apply generates a part for each of them. */
     private static final int MAX_WORKERS = 200;
 
     /** The open gRPC call of one worker. */
@@ -78,8 +78,8 @@ public final class OriginalWorkers {
     }
 
     /**
-     * Stores the worker, or returns the reason for refusing it. {@code ofKind(true)} lists the aion-core workers, and
-     * {@code ofKind(false)} those that have joined with a key.
+     * Stores the worker, or returns the reason for refusing it. A worker that has joined with a key takes precedence
+     * over an aion-core worker of the same name.
      */
     private Optional<String> register(String name, String address) {
         Optional<Worker> worker = Worker.ofOriginal(name, masterName());

@@ -54,8 +54,8 @@ public final class OutsideChanges {
     }
 
     /**
-     * Records that services.yml requests another AION version for the workers. Includes the folder's content ID,
-     * because a new archive in the same folder is a new request.
+     * Records that services.yml requests another AION version for the workers. The entry includes the content ID of the
+     * folder with the AION archives, because a new archive in the same folder is a new request.
      */
     private void recordWorkerUpgrade(DesiredFile file, Author author) {
         String target = file.parts().values().stream()
@@ -85,8 +85,8 @@ public final class OutsideChanges {
     }
 
     /**
-     * Remembers a value in the file {@code audit/NAME}. If the value has changed, calls {@code onChange} with the old
-     * one, which is empty the first time.
+     * Remembers a value in the file {@code audit/NAME}. If the value has changed, calls {@code onChange} with the
+     * previous value, which is empty the first time.
      */
     private void ifChanged(String name, String value, Consumer<String> onChange) {
         AtomicFile last = new AtomicFile(home.root().resolve("audit").resolve(name));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * services.yml that the master generates for one worker. The ledger is stored as JSON.
  *
  * @param given the parts sent to each worker, newest first
- * @param held the workers that an operator has pinned to their revision
+ * @param held the workers that an operator has put on hold, so that they get no new part
  * @param first the worker that gets each change first; may be empty
  */
 record PartLedger(Map<String, List<SentPart>> given, Set<String> held, String first) {
@@ -21,8 +21,9 @@ record PartLedger(Map<String, List<SentPart>> given, Set<String> held, String fi
     static final PartLedger EMPTY = new PartLedger(Map.of(), Set.of(), "");
 
     /**
-     * The number of parts remembered per worker. A short history suffices: nothing is sent to an offline worker, so a
-     * worker runs an older entry only if it refused newer parts or was restored from a backup.
+     * The number of parts remembered per worker. A worker normally runs the newest part sent to it, because the master
+     * sends nothing to an offline worker. It runs an older part only if it refused newer ones or was restored from a
+     * backup. A short history therefore suffices.
      */
     private static final int MAX_PARTS = 20;
 

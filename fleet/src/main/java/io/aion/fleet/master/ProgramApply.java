@@ -23,9 +23,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Applies a services.yml together with the programs that its worker devices run. It stores a snapshot of each program
- * folder, and <em>pins</em> it by writing the snapshot's version ID into the text. This slow step happens before the
- * call to {@link DesiredFile}, whose lock is also needed to process the workers' reports.
+ * Applies a services.yml together with the programs that its worker devices run. This class stores a snapshot of each
+ * program folder, and <em>pins</em> the folder by writing the snapshot's version ID into the text. That step is slow,
+ * so it runs outside the lock of {@link DesiredFile}, which is also needed to process the workers' reports.
  */
 public final class ProgramApply {
 
@@ -44,7 +44,8 @@ public final class ProgramApply {
     /**
      * Previews what {@link #apply} would change.
      *
-     * @param rollback whether the text is a revision, whose pinned programs apply instead of the current folders
+     * @param rollback whether the text is an earlier revision. If so, its pinned programs are used instead of the
+     *     current folders
      */
     public Applied compare(byte[] text, boolean rollback) {
         PinnedText pinned = pin(text, rollback ? PinMode.LEAVE : PinMode.PLAN);
@@ -64,12 +65,12 @@ public final class ProgramApply {
     }
 
     /**
-     * Pins each program folder. A rollback ({@code LEAVE}) keeps the text's existing pins. Any other mode replaces
-     * them, except the pin of the files that aionctl uploaded.
+     * Pins each program folder. A rollback ({@code LEAVE}) keeps the text's existing pins. Any other mode replaces the
+     * pins, except the pin of the files that aionctl uploaded.
      */
     private PinnedText pin(byte[] text, PinMode mode) {
-        // Pin nothing without workers, or if the text is too large or came from a master. ofKind(false) omits the
-        // workers that run the original AION, which get no programs.
+        // Pin nothing if there are no workers, if the text is too large, or if it came from a master. Workers that run
+        // the original AION do not count, because they get no programs.
         if (store.workerList().ofKind(false).isEmpty()
                 || text.length > settings.limit()
                 || DevicePart.masterOf(text).isPresent()) {

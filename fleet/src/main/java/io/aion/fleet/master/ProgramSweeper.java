@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the stored versions of microservices' programs that neither services.yml nor any of its earlier revisions
- * names. Runs both on a master, which distributes the programs, and on the worker devices that fetch them.
+ * Deletes the stored versions of microservices' programs that are no longer in use. A version is in use if
+ * services.yml, one of its revisions or the newest roll-out refers to it. Runs both on a master, which distributes the
+ * programs, and on the worker devices that fetch them.
  */
 public final class ProgramSweeper implements AutoCloseable {
 
@@ -26,7 +27,8 @@ public final class ProgramSweeper implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * The minimum age. A version is stored before a revision names it, and an interrupted fetch resumes from its files.
+     * Younger versions are kept even if unused. A version is stored before a revision refers to it, and an interrupted
+     * fetch needs its files to resume.
      */
     private static final Duration MIN_AGE = Duration.ofDays(1);
 
@@ -77,7 +79,8 @@ public final class ProgramSweeper implements AutoCloseable {
             file.revision(revision.id())
                     .ifPresent(text -> ids.addAll(ProgramPins.read(text).values()));
         }
-        // A roll-out can go back to a file that is older than all revisions.
+        // A roll-out can roll back to a file that is older than all revisions, so also keep every ID in the roll-out's
+        // state file.
         Path rollout = store.rollouts().path();
         if (Files.exists(rollout)) {
             ProgramPins.ID

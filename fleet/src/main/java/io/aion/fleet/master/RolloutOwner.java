@@ -32,13 +32,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a master's roll-outs, which give a changed services.yml to the workers in steps. It executes the decisions of
- * {@link RolloutPlan}, and determines which part (the services.yml generated for one worker) each worker should run
- * now. It stores each transition before any worker sees it. Guarded by the lock of {@link Workers}.
+ * Runs a master's roll-outs, which give a changed services.yml to the workers in steps. This class executes the
+ * decisions of {@link RolloutPlan}, and determines which part (the services.yml generated for one worker) each worker
+ * should run now. Each transition is stored before any worker sees it. Guarded by the lock of {@link Workers}.
  *
  * <p>A master is a device that manages other devices, its workers. A release is one version of the master's file, which
- * is split into the parts. {@link StepWatch} evaluates each step by the workers' activity, which is recorded in time
- * slots, and by a trial: a dry run of the changed rules on logged kanban. A held worker gets no new part, for example
+ * is split into the parts. {@link StepWatch} evaluates each step. It uses the workers' activity, which is recorded in
+ * time slots, and a trial: a dry run of the changed rules on logged kanban. A held worker gets no new part, for example
  * because an operator has asked for that.
  */
 final class RolloutOwner {
@@ -53,7 +53,7 @@ final class RolloutOwner {
     private final WorkerActivity activity;
     private final StepWatch watch;
 
-    /** The file from which the changes and the planned state below were computed. */
+    /** The file for which {@link #planned} and {@link #changes} were computed. */
     private SplitFile split = SplitFile.invalid(List.of());
 
     private @Nullable RolloutState planned;
@@ -62,7 +62,7 @@ final class RolloutOwner {
     private Map<String, PartChanges.Entry> changes = Map.of();
 
     /**
-     * Creates the owner.
+     * Creates a coordinator.
      *
      * @param step the minimum duration of a step; zero disables staged roll-outs
      */
@@ -164,7 +164,7 @@ final class RolloutOwner {
                         default -> rollout.with(requested);
                     }));
         } else if (rollout.underEvaluation() && requested == State.PROMOTED) {
-            // The roll-out is over, but its workers are still being evaluated. Stop that.
+            // All steps are over, but the workers are still being evaluated. Promoting ends that evaluation.
             transition(state.with(rollout.ended(rollout.state(), verdict, "", time)));
         } else if (!rollout.rolledBack() || requested == State.PAUSED || requested == State.UNDONE) {
             throw ProblemException.conflict(
@@ -224,7 +224,7 @@ final class RolloutOwner {
     /** Creates a plan that splits each release only once, because splitting is slow for a hundred workers. */
     private ReleasePlan plan(Release inEffect, Map<String, DevicePart> parts) {
         Map<String, Map<String, DevicePart>> byVersion = new HashMap<>(Map.of(inEffect.version(), parts));
-        // ofKind(false) omits the workers that run the original AION, which take no part in roll-outs.
+        // Omit the workers that run the original AION, because roll-outs do not include them.
         return new ReleasePlan(
                 release -> byVersion.computeIfAbsent(
                         release.version(),
@@ -238,7 +238,10 @@ final class RolloutOwner {
         return holds.reason(worker, target(worker)).isPresent();
     }
 
-    /** Returns the workers whose part changes. The ledger names the one that the operator wants to go first. */
+    /**
+     * Returns the workers whose part changes. The ledger of sent parts also stores which worker the operator wants to
+     * go first.
+     */
     private List<AffectedWorker> affected() {
         List<AffectedWorker> all = new ArrayList<>();
         changes.forEach((name, entry) -> all.add(activity.affected(

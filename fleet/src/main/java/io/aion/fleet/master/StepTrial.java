@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 record StepTrial(String worker, Set<String> changed, boolean rewires, Future<TrialResult> result) {
 
     /**
-     * Starts a dry run for the first connected worker in the current step that runs a changed rule or built-in
-     * connector. Returns empty if there is none. Changed user programs do not count, because the dry run skips them.
+     * Starts a dry run on one worker of the current step. That worker must be connected and run a changed rule or
+     * built-in connector. Returns empty if there is no such worker. Changed user programs do not count, because the dry
+     * run skips them.
      *
      * @param changes the changes to each worker's share of services.yml, by worker name
      */

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Times and evaluates the current step of a roll-out. A roll-out gives a changed services.yml to the worker devices in
- * steps: one worker, a tenth of them, and all. A verdict compares their metrics to tell whether the change made them
- * worse.
+ * steps: first one worker, then a tenth of them, then all. A verdict compares their metrics to tell whether the change
+ * made them worse.
  *
  * <p>If the changed microservices get no messages (the phase {@code UNTRIED}), this class starts a dry run, or "trial",
- * on logged ones. Once they have processed messages, the phase is {@code WATCHING}.
+ * on logged messages. Once the microservices have processed messages, the phase is {@code WATCHING}.
  *
  * <p>Time is counted in slots. A slot is the minimum duration of a step divided by {@link ActivityHistory#STEP_SLOTS},
  * which gives 5 s by default. A restart resets the step's timer.
@@ -81,8 +81,9 @@ final class StepWatch {
         }
         worseSince = verdict.worse() ? worseSince : evaluatedAt;
         verdict = activity.compare(state, rollout, changes);
-        // Long after the change, rates and times differ for unrelated reasons, so only failures count. That applies
-        // once all steps have passed or were skipped (accepted), or the step has stayed untried for too long.
+        // Long after the change, rates and handling times differ for unrelated reasons, so only failures count. That
+        // applies in two cases: all steps have passed or were skipped (accepted), or the step has had no kanban for too
+        // long.
         if (rollout.accepted() || hasTimedOut()) {
             verdict = verdict.onlyFailures(changes.values().stream()
                     .flatMap(entry -> entry.toTry().stream())
@@ -111,7 +112,7 @@ final class StepWatch {
         return trial == null ? TrialVerdict.NONE : trial.verdict();
     }
 
-    /** Returns the time until the step can pass, or zero if it is waiting for something else. */
+    /** Returns the time until the step can pass. Returns zero in any phase other than {@code WATCHING}. */
     Duration timeLeft() {
         return timer != null && timer.phase() == Phase.WATCHING
                 ? Duration.ofNanos(

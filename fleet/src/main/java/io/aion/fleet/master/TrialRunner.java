@@ -78,7 +78,7 @@ public final class TrialRunner {
         BlockingQueue<String> lines = new ArrayBlockingQueue<>(16);
         Thread pump = Thread.ofVirtual().name("trial").start(() -> pumpStreams(process, file, lines));
         try {
-            // JSON lines are events. The last of the other lines are kept to explain a failure.
+            // Lines of JSON are events. Keep the most recent other lines, to explain a failure.
             Deque<String> output = new ArrayDeque<>();
             while (pump.isAlive() || !lines.isEmpty()) {
                 String line = lines.poll(KEEP_ALIVE_MILLIS, TimeUnit.MILLISECONDS);
@@ -106,7 +106,7 @@ public final class TrialRunner {
 
     private Process start(List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of(aionctl.toString(), "try", "--file=-", "--events"));
-        // Match the 30 s that a worker has to answer a request from its master.
+        // Use the same timeout that applies when a master sends a request to a worker device.
         command.add("--timeout=30s");
         command.addAll(options);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

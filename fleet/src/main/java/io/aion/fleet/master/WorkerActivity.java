@@ -72,13 +72,14 @@ final class WorkerActivity {
         WorkerReport report = connected.get(name);
         ActivityHistory history = history(name);
         boolean changed = history.version().equals(entry.version());
-        // An empty version during an upgrade means that the worker is restarting into the new AION. Count it as
-        // changed, or the roll-out would move on and give further workers an untested version.
+        // An empty version during an upgrade means that the worker is restarting into the new AION. Count the worker as
+        // changed. Otherwise the roll-out would move on and give further workers an untested version.
         boolean upgrading = entry.change().upgrades() && history.version().isEmpty();
-        // The second argument is `connected`: the worker reports and is not upgrading. With the change it must also
-        // send metrics, and without the change it must not be held.
-        // The fifth is `willing`: the worker is not held, lets this master manage it ("obeys"), and has not refused
-        // this version.
+        // Second argument (can the worker help to test now?): it reports and is not upgrading. If it runs the new
+        // version, it must also send metrics. If not, it must not be held.
+        //
+        // Fifth argument (would it accept the change?): it reports, is not held, lets this master manage it ("obeys"),
+        // and has not refused this version.
         return new AffectedWorker(
                 name,
                 report != null && !upgrading && !(changed ? history.lacksMetrics(slot()) : held),
@@ -98,7 +99,7 @@ final class WorkerActivity {
                                 service -> changed ? history.sinceChange(service) : Activity.NONE)));
     }
 
-    /** Returns the reason if a worker has failed to upgrade to the AION in this change. */
+    /** Returns the reason if a worker has failed to upgrade to the AION version that comes with this change. */
     Optional<String> upgradeFault(Map<String, PartChanges.Entry> changes) {
         return changes.entrySet().stream()
                 .filter(worker -> worker.getValue().change().upgrades())
@@ -111,8 +112,8 @@ final class WorkerActivity {
     }
 
     /**
-     * Compares the metrics of the changed workers with their own from before the change, and with those of the other
-     * workers.
+     * Compares the metrics of the changed workers with their baselines from before the change, and with the other
+     * workers (the control group).
      */
     StepVerdict compare(RolloutState state, Rollout rollout, Map<String, PartChanges.Entry> changes) {
         List<ComparedWorker> changed = new ArrayList<>();

@@ -15,10 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Determines which workers are held, and so get no new part (the services.yml that the master generates for a worker).
- * An operator can hold a worker. AION also holds a worker that runs an <em>unknown</em> part, which came from a master
- * but is not in the ledger of sent parts. A master restored from a backup would otherwise downgrade it. Guarded by the
- * lock of {@link Workers}.
+ * Determines which workers are held. A held worker gets no new part (the services.yml that the master generates for a
+ * worker). Guarded by the lock of {@link Workers}.
+ *
+ * <p>An operator can hold a worker. AION also holds a worker that runs an <em>unknown</em> part: one that came from a
+ * master, but is not in the ledger of sent parts. Such a part may be newer than this master's file, for example after
+ * the master was restored from a backup. The hold prevents a downgrade.
  */
 final class WorkerHolds {
 
@@ -50,7 +52,7 @@ final class WorkerHolds {
         this.ledgerFile = ledgerFile;
     }
 
-    /** Returns the ledger. If an earlier AION version has left none, rebuilds it from the revisions. */
+    /** Returns the ledger. If none is stored, as with an earlier AION version, rebuilds it from the revisions. */
     PartLedger ledger() {
         if (ledgerFile.get() == null && !file.parts().isEmpty()) {
             ledgerFile.replace(null, fromRevisions());
@@ -84,8 +86,8 @@ final class WorkerHolds {
     }
 
     /**
-     * Returns why the worker is held, if it is. A hold for an unknown part ends once both the master's file and this
-     * worker's part of it differ from those at the time when the unknown part was found.
+     * Returns why the worker is held, or empty if it is not. A hold for an unknown part ends when the master's file has
+     * changed since that part was found, and the change affects this worker's part.
      */
     Optional<String> reason(String worker, Target target) {
         String releaseCommand = "aionctl device release " + worker;

@@ -19,9 +19,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the workers, the devices that this device manages, in a file. A {@code targetNode} in services.yml can thus
- * name a worker after a restart, and while that worker is offline. A worker has either joined (paired with) this
- * device, or runs aion-core, the original AION.
+ * Stores the workers, the devices that this device manages, in a file. The file lets a {@code targetNode} in
+ * services.yml name a worker that is offline, even after this device has restarted. A worker has either joined (paired
+ * with) this device, or runs aion-core, the original AION.
  */
 final class WorkerList {
 
@@ -41,14 +41,14 @@ final class WorkerList {
         return workers;
     }
 
-    /** Returns either the workers that run aion-core, or all others. */
+    /** Returns the workers that run aion-core if the argument is true, and all other workers if it is false. */
     List<Worker> ofKind(boolean original) {
         return workers.stream()
                 .filter(worker -> worker.runsOriginal() == original)
                 .toList();
     }
 
-    /** Returns the names of all joined devices, once send-anything has reported them. */
+    /** Returns the names of all joined devices. Empty until the send-anything service has reported them. */
     Set<String> joined() {
         return joined;
     }

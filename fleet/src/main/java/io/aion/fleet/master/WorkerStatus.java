@@ -10,7 +10,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows whether a worker runs its part of the master's services.yml.
+ * The status of a worker, which is a device that another device (its master) manages. Shows whether the worker runs its
+ * <em>part</em>: the services.yml that the master generates for it.
  *
  * @param name the worker's name
  * @param state {@code current}, {@code pending}, {@code waiting}, {@code away}, {@code refused}, {@code held},
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param ageMs the age of the health report; null without one
  * @param health the last health report, even while the worker is unreachable; null if none has arrived since this
  *     service broker started
- * @param revision the ID of the master's revision that it last reported running; empty if unknown
+ * @param revision the ID of the master's revision that the worker last reported running; empty if unknown
  * @param aionVersion its AION version; empty if unknown
  * @param original whether it runs the original AION, which reports no health and answers no API calls
  */
@@ -56,7 +57,10 @@ public record WorkerStatus(
         WAITING,
         /** The worker is not connected. */
         AWAY,
-        /** The worker rejects the part, can't upgrade to it, or does not let this master manage it. */
+        /**
+         * The worker rejects the part, can't upgrade to the AION version that the part requires, or does not let this
+         * master manage it.
+         */
         REFUSED,
         /** The master sends no part, because the file has errors, or an operator or AION has put the worker on hold. */
         HELD,
@@ -73,6 +77,7 @@ public record WorkerStatus(
      */
     record Decision(State state, String why, boolean send) {
 
+        /** Creates a status without health or versions. The note, if any, is appended to the reason. */
         WorkerStatus status(String name, int microservices, String note) {
             return new WorkerStatus(
                     name,
@@ -133,6 +138,7 @@ public record WorkerStatus(
         if (empty && !report.file().fromMaster()) {
             return noSend(State.UNUSED, "no targetNode names it, so it keeps its own services.yml");
         }
+        // obeys() is whether the worker lets this master manage it.
         if (!report.obeys()) {
             return noSend(
                     State.REFUSED,

@@ -35,17 +35,19 @@ import org.slf4j.LoggerFactory;
  * the parts that were sent.
  *
  * <p>A version is the hash of a part, whereas a revision identifies the master's own file. A changed file reaches the
- * workers in a roll-out of up to three steps: one worker, a tenth of them, and all. A held worker gets no new part; see
- * {@link WorkerHolds}.
+ * workers in a roll-out of up to three steps: first one worker, then a tenth of them, then all. A held worker gets no
+ * new part; see {@link WorkerHolds}.
  *
- * <p>{@code workers.ofKind(false)} omits the workers that run the original Go implementation; see
- * {@link OriginalWorkers}.
+ * <p>This class omits the workers that run the original Go implementation of AION; see {@link OriginalWorkers}.
  */
 public final class Workers {
 
     private static final Logger log = LoggerFactory.getLogger(Workers.class);
 
-    /** The silence after which send-anything counts as down. It calls twice a second while a worker is connected. */
+    /**
+     * The roster expires after this time without an update. send-anything sends one twice a second while a worker is
+     * connected.
+     */
     private static final Duration ROSTER_TTL = Duration.ofSeconds(15);
 
     private final DesiredFile file;
@@ -95,7 +97,7 @@ public final class Workers {
     /**
      * Processes the current roster from send-anything. A device becomes a worker with its first report.
      *
-     * @return the part for each connected worker that runs a different file
+     * @return the part for each connected worker that runs a different file and may be sent its part
      */
     public synchronized Map<String, Assignment> update(Roster latest) {
         roster = latest;
@@ -235,8 +237,8 @@ public final class Workers {
     }
 
     /**
-     * Returns the version that the worker runs if a master wrote it and this master does not know it, and otherwise
-     * null.
+     * Returns the version of the worker's file if that file is an unknown part: a master wrote it, but this master has
+     * no record of it. Otherwise returns null.
      */
     private @Nullable String unknownPart(String worker, WorkerState state, FileStatus running) {
         boolean edited = Objects.requireNonNullElse(running.edited(), state.editedAt != null);
@@ -318,7 +320,7 @@ public final class Workers {
         return nanos.getAsLong() - rosterAt < ROSTER_TTL.toNanos();
     }
 
-    /** Notes an edit on the worker: it ran the right part, and now runs a file that was not assigned to it. */
+    /** Records a manual edit if the worker ran the right part, and now runs a file that was not assigned to it. */
     private void detectManualEdit(String worker, WorkerState state, WorkerReport report) {
         String running = report.file().version();
         if (state.report != null

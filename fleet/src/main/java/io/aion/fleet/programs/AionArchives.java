@@ -20,8 +20,8 @@ import java.util.zip.ZipException;
 final class AionArchives {
 
     /**
-     * The attributes of the verified archives. Verifying takes seconds, and the editor requests a preview after each
-     * pause in typing.
+     * The file attributes of the verified archives, so that an unchanged archive is not verified again. Verifying takes
+     * seconds, and the web editor requests a preview after each pause in typing.
      */
     private volatile List<Map<String, Object>> lastVerified = List.of();
 

@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Installs files from the program store in {@code AION_SERVICES_DIR}, and keeps a list of them there. It replaces or
- * deletes only files that it installed and that are unmodified, because any other file belongs to the user.
+ * Installs files from the program store in {@code AION_SERVICES_DIR}, and keeps a list of the installed files there.
+ * Replaces or deletes a file only if this class installed it and nobody has modified it. Any other file belongs to the
+ * user.
  */
 public final class DeliveredFiles {
 
@@ -132,7 +133,7 @@ public final class DeliveredFiles {
     }
 
     /**
-     * Decides what to do with a wanted file.
+     * Decides what to do with a file that should be installed.
      *
      * @param installed the version that this class installed last; null if there is none
      * @param currentHash see {@link #existingHash}
@@ -202,7 +203,9 @@ public final class DeliveredFiles {
         }
     }
 
-    /** Returns the temporary path. It is hidden, so that the {@code folder} connector does not read it. */
+    /**
+     * Returns the temporary path. It is a hidden file, so that the built-in {@code folder} connector does not read it.
+     */
     private Path staged(ProgramFile file) {
         Path target = folder.resolve(file.path());
         return target.resolveSibling("." + target.getFileName() + ".part");

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Takes snapshots of the program folders that a master's workers run. It <em>pins</em> each folder by writing the
- * snapshot's version ID into the text of services.yml.
+ * Takes snapshots of the program folders that a master distributes to its worker devices. <em>Pins</em> each folder by
+ * writing the snapshot's version ID into the text of services.yml.
  */
 public final class Programs {
 
@@ -35,7 +35,7 @@ public final class Programs {
         STORE,
         /** Pins its current content without storing it, for a preview. */
         PLAN,
-        /** Does not distribute the folder. For a rollback to a revision that did not distribute it either. */
+        /** Does not distribute the folder. Used for a rollback to a revision that did not distribute the folder. */
         LEAVE
     }
 
@@ -48,8 +48,8 @@ public final class Programs {
     public record PinnedText(byte[] text, Map<String, Fault> faults) {}
 
     /**
-     * The microservice that needs a folder, with its line in services.yml, for error messages. {@link #AION} stands for
-     * the key {@code aionArchives}, whose folder holds the AION release for the workers.
+     * The microservice that needs a folder, and its line in services.yml. Both appear in error messages. {@link #AION}
+     * stands for the key {@code aionArchives}, whose folder holds the AION release for the workers.
      */
     public record FolderUser(String name, int line) {
         static final FolderUser AION = new FolderUser("aionArchives", 1);
@@ -93,7 +93,8 @@ public final class Programs {
      *
      * @param folders from {@link #folders}
      * @param fileName the file name for error messages
-     * @param pinnedBefore the folders that the running file pins. A deleted one gets {@link ProgramPins#NONE}
+     * @param pinnedBefore the folders that the running file pins. If such a folder has been deleted, it gets
+     *     {@link ProgramPins#NONE}
      */
     public PinnedText pin(
             byte[] text, Map<String, FolderUser> folders, String fileName, PinMode mode, Set<String> pinnedBefore) {
@@ -155,7 +156,7 @@ public final class Programs {
 
     /**
      * Returns whether the path exists and must be sent to workers. A name denotes either a program folder
-     * ({@code ./press}) or data to copy ({@code file press}). A folder that is listed in both ways is sent only as a
+     * ({@code ./press}) or data to copy ({@code file press}). If a folder is listed in both ways, it is sent only as a
      * program.
      */
     private static boolean isDistributed(String name, Path path, Set<String> all) {

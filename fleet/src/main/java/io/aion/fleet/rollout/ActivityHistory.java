@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * Records the recent activity of one worker's microservices, so that a roll-out can detect regressions. The history
  * restarts when the worker's part (the services.yml generated for it) changes. Not thread-safe.
  *
- * <p>A roll-out applies a change in <em>steps</em> (one worker, a tenth of them, and all), and observes each step for a
- * minimum time. That time is divided into {@link #STEP_SLOTS} <em>slots</em>. Points in time are given as slot numbers,
- * which are the same for all workers. The current slot and the {@link #MAX_STEP_SLOTS} slots before it are kept.
+ * <p>A roll-out applies a change in <em>steps</em> (first one worker, then a tenth of them, then all), and observes
+ * each step for a minimum time. That time is divided into {@link #STEP_SLOTS} <em>slots</em>. Points in time are given
+ * as slot numbers, which are the same for all workers. The current slot and the {@link #MAX_STEP_SLOTS} slots before it
+ * are kept.
  */
 public final class ActivityHistory {
 
@@ -39,7 +40,10 @@ public final class ActivityHistory {
     private static final Set<String> DOWN = Set.of("down", "crashing");
 
     private final Map<String, NavigableMap<Long, Activity>> slots = new HashMap<>();
-    /** Totals that outlast the slots, for kanban that are hours apart. They exclude the old instance's activity. */
+    /**
+     * Each microservice's total since the part changed, without the old instance's activity. Unlike the slots, these
+     * totals never expire, so they also cover kanban that are hours apart.
+     */
     private final Map<String, Activity> sinceChange = new HashMap<>();
 
     private final Map<String, Long> firstKanban = new HashMap<>();
@@ -64,7 +68,8 @@ public final class ActivityHistory {
         if (health == null || !health.complete()) {
             return;
         }
-        // Skip the difference after a restart of the worker or a long gap, because it cannot be assigned to a slot.
+        // The counters are cumulative, so record the difference from the last report. Skip that after a restart of the
+        // worker or a long gap, because the difference cannot be assigned to a slot.
         if (last != null && health.uptimeMs() > last.uptimeMs() && slot - lastAt <= STEP_SLOTS) {
             addDifference(slot, last, health);
         }
@@ -93,6 +98,7 @@ public final class ActivityHistory {
             kanban += activity.kanban();
         }
         long failed = growth(from.givenUp(), to.givenUp()) + growth(from.lost(), to.lost());
+        // For the device, record only the number of kanban and the failures.
         put(slot, DEVICE, new Activity(seconds, kanban, 0, failed, 0, 0, 0, 0));
     }
 
@@ -148,10 +154,11 @@ public final class ActivityHistory {
     }
 
     /**
-     * Returns the first slot that the restart no longer affects: the one after the first kanban (message), at the
-     * latest {@link #STARTUP_SLOTS} after the change. It may lie in the future.
+     * Returns the first slot that a microservice's restart no longer affects. That is the slot after its first kanban,
+     * but at most {@link #STARTUP_SLOTS} after the change. The slot may lie in the future.
      */
     long settledAt(String service) {
+        // Without a first kanban, the default yields Long.MAX_VALUE, so that the startup limit applies.
         return Math.min(changedAt + STARTUP_SLOTS, firstKanban.getOrDefault(service, Long.MAX_VALUE - 1) + 1);
     }
 
@@ -174,7 +181,8 @@ public final class ActivityHistory {
 
     /**
      * Computes each microservice's baseline: its normal behavior, with which a later change is compared. A baseline
-     * includes the {@link #dispersion}, which says how much the rate of kanban varies, or 0 if the rate is unknown.
+     * includes the {@link #dispersion}, which says how much the rate of kanban varies. The dispersion is 0 if the rate
+     * is unknown.
      */
     public Map<String, Baseline> baselines() {
         Map<String, Baseline> all = new TreeMap<>();
@@ -193,7 +201,10 @@ public final class ActivityHistory {
         return all;
     }
 
-    /** Returns the variance-to-mean ratio. It is at least 1, because a few even slots do not prove an even rate. */
+    /**
+     * Returns the variance-to-mean ratio. It is at least 1, because similar counts in a few slots do not prove a steady
+     * rate.
+     */
     private static double dispersion(Collection<Activity> slots, Activity sum) {
         double squares = 0;
         for (Activity slot : slots) {

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 public record PartChange(ServicesFile before, ServicesFile after) {
 
     /**
-     * Returns whether the worker must change together with the other devices. Otherwise they would send to a
-     * microservice that it lacks, or refuse what it sends.
+     * Returns whether the worker must change at the same time as the other devices. That is the case if it accepts
+     * kanban on a new route from another device, or stops sending on an old one. With a mix of old and new files, a
+     * device would send to a microservice that is missing or refuses the kanban.
      */
     public boolean mustChangeTogether() {
         return !incoming(before).containsAll(incoming(after))
@@ -41,7 +42,8 @@ public record PartChange(ServicesFile before, ServicesFile after) {
     /**
      * Returns the microservices that must process kanban to test the change: those that are new or have a changed
      * program, setting or edge. If there are none, but the worker has microservices, returns
-     * {@link ActivityHistory#DEVICE}. That name stands for any kanban on the device.
+     * {@link ActivityHistory#DEVICE}. That name stands for any kanban on the device. It is also added if microservices
+     * change together with the AION version.
      */
     Set<String> servicesToTest() {
         Set<String> names = Changes.between(before, after).stream()

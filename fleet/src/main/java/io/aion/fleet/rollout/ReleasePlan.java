@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 /**
  * Decides whether a new release (a version of the master's services.yml) continues, ends or starts a roll-out. A
  * roll-out moves the worker devices in steps from the {@code earlier} release to the {@code target}. AION compares
- * their metrics with those from before the change, the baselines, and then accepts the target or rolls it back. A new
- * roll-out starts from the last accepted release, the {@code base}. {@link RolloutState} provides all three.
+ * their metrics with the baselines, which are the metrics from before the change. It then accepts the target or rolls
+ * it back. A new roll-out starts from the last accepted release, the {@code base}. {@link RolloutState} provides these
+ * three releases.
  *
  * @param parts splits a release into parts: the services.yml of each worker
  * @param workers the workers that can take part in a roll-out
@@ -71,7 +72,7 @@ public record ReleasePlan(
     /** Returns the metrics from before the change, by worker and microservice. */
     private Map<String, Map<String, Baseline>> baselines(RolloutState state) {
         // If the last roll-out was not accepted, start from its baselines, because a worker that was just rolled back
-        // has no new one yet.
+        // has no new baseline yet.
         Map<String, Map<String, Baseline>> baselines =
                 new TreeMap<>(state.base().equals(state.earlier()) ? state.baselines() : Map.of());
         Map<String, DevicePart> earlier = parts.apply(state.base());

@@ -6,16 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a changed services.yml through the workers, in steps: one worker, a tenth of them, and all. It is
- * stored as JSON.
+ * The progress of a roll-out, stored as JSON. A roll-out gives a changed services.yml to the worker devices in steps:
+ * first one worker, then a tenth of them, then all.
  *
  * @param state the current state
  * @param steps one to three steps
  * @param current the index of the running step, or of the step at which the roll-out ended
- * @param verdict the verdict on that step when the roll-out ended
+ * @param verdict the evaluation of that step's metrics when the roll-out ended
  * @param why the reason if the roll-out was stopped; otherwise empty
  * @param startedAt the start time
- * @param endedAt null while AION evaluates the change, which continues after the last step if there were too few kanban
+ * @param endedAt null while AION evaluates the change. The evaluation continues after the last step if there were too
+ *     few kanban
  */
 public record Rollout(
         State state,
@@ -105,9 +106,9 @@ public record Rollout(
     }
 
     /**
-     * Returns whether the verdict judges this worker. It judges the workers of the current step, and those of earlier
-     * steps too, because a regression may appear late. In the last step, the earlier workers are the control group
-     * instead, unless the roll-out was promoted.
+     * Returns whether this worker's metrics are checked for a regression. That applies to the workers of the current
+     * step. It also applies to those of earlier steps, because a regression may appear late. In the last step, however,
+     * the earlier workers are the control group, unless an operator has promoted the roll-out.
      */
     public boolean evaluates(String worker) {
         return step().devices().contains(worker) || (reaches(worker) && (!atLastStep() || state == State.PROMOTED));

@@ -9,7 +9,9 @@ public final class RolloutMessages {
 
     private RolloutMessages() {}
 
-    /** Returns a summary. The text changes only with the roll-out's state, so a client can print each new one. */
+    /**
+     * Returns a summary. The text contains no running counters or times, so a client can print it whenever it changes.
+     */
     public static String summary(Rollout rollout, List<AffectedWorker> workers) {
         String step =
                 "step " + (rollout.current() + 1) + " of " + rollout.steps().size();

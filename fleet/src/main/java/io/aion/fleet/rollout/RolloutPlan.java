@@ -19,9 +19,8 @@ import java.util.stream.Stream;
  * generated services.yml) in steps, and tests each step with live kanban (messages). Time is counted in the slots of
  * {@link ActivityHistory}.
  *
- * <p>A worker is a device that this one, the master, manages. It is <em>changed</em> once it runs the new part,
- * <em>willing</em> if it is connected and does not refuse the part, and <em>held</em> if the master sends it no part
- * for now. {@code worker.tried()} is the activity of its changed microservices, in which {@code givenUp} counts the
+ * <p>A worker is a device that this one, the master, manages. It is <em>changed</em> once it runs the new part, and
+ * <em>held</em> if the master sends it no part for now. In an {@link Activity}, {@code givenUp} counts the
  * dead-lettered kanban.
  *
  * <p>The <em>verdict</em> compares the changed workers with their own past and with the other workers, the control
@@ -33,8 +32,8 @@ public final class RolloutPlan {
     private static final String FEW_KANBAN_NOTE = "few kanban, and no harm so far";
 
     /**
-     * The slots to wait before stopping. Workers report at different times, so a fleet-wide fault needs this long to
-     * show in the control group.
+     * The slots for which a regression must last before the roll-out stops. Workers report at different times, so a
+     * fleet-wide fault needs this long to show in the control group.
      */
     private static final int CONFIRMATION_SLOTS = 2;
 
@@ -78,8 +77,8 @@ public final class RolloutPlan {
     }
 
     /**
-     * Returns the changed microservices that the step has not tested yet: they have processed few kanban or none, and
-     * no more successes than failures.
+     * Returns the changed microservices that the step has not tested yet. A microservice is tested once it has more
+     * successes than failures, or has processed {@link Activity#ENOUGH_KANBAN} kanban.
      */
     static List<String> untested(Rollout rollout, List<AffectedWorker> workers) {
         return undertested(
@@ -164,7 +163,8 @@ public final class RolloutPlan {
      * Applies the result of a dry run to a step that live kanban have not tested. An inconclusive result changes
      * nothing.
      *
-     * @param verdict the verdict on live kanban. Any dead kanban outweighs a dry run without differences
+     * @param verdict the verdict on live kanban. If any live kanban was dead-lettered, the step does not pass, even if
+     *     the dry run found no differences
      */
     public static Rollout afterTrial(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, TrialVerdict trial, Instant now) {
@@ -210,7 +210,10 @@ public final class RolloutPlan {
                 .toList();
     }
 
-    /** Adds workers to a step that reached none. A later step may pass without workers, but the first may not. */
+    /**
+     * Adds workers to a step whose workers have not taken the change. If no other worker is available, a later step
+     * passes, but the first step keeps waiting.
+     */
     private static Rollout addSubstitutes(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
         Rollout extended = rollout.atLastStep()
@@ -237,9 +240,10 @@ public final class RolloutPlan {
     }
 
     /**
-     * Adds {@code count} workers to the current step, or all remaining workers to the last step. Prefers the operator's
-     * choice, then healthy workers, then those with an untested set of microservices, then busy ones. A worker that has
-     * refused the part comes last, but may accept it by now.
+     * Adds {@code count} workers to the current step, or all remaining workers to the last step. Prefers, in this
+     * order: the operator's choice, healthy workers, workers with a set of microservices that no step has covered yet,
+     * and busy workers. A worker that has refused the part comes last. It is not excluded, because it may accept the
+     * part by now.
      */
     private static Rollout addWorkers(Rollout rollout, List<AffectedWorker> workers, int count) {
         Set<String> reached = new HashSet<>();
@@ -249,6 +253,7 @@ public final class RolloutPlan {
         workers.stream()
                 .filter(worker -> reached.contains(worker.name()))
                 .forEach(worker -> tried.add(worker.microservices()));
+        // The smallest worker is the best, and false sorts before true.
         Comparator<AffectedWorker> best = Comparator.comparing((AffectedWorker worker) -> !worker.willing())
                 .thenComparing(worker -> !worker.first())
                 .thenComparing(AffectedWorker::troubled)

@@ -66,8 +66,8 @@ public record RolloutState(
     }
 
     /**
-     * Returns whether this services.yml is the rolled-back target. It may lack some of the target's pins (the program
-     * versions that AION writes into the text), as a file edited on disk does.
+     * Returns whether this services.yml is the rolled-back target. The content also matches if it lacks some of the
+     * target's pins, as a file edited on disk does. Pins are the program versions that AION writes into the text.
      */
     public boolean hasRolledBack(byte[] content) {
         return rolledBack()
@@ -99,7 +99,8 @@ public record RolloutState(
      */
     public RolloutState withoutRollout(Release next) {
         List<String> all = acceptedVersions();
-        // The last index is the base release. The baselines are kept only for a return to that release.
+        // Drop the next release and all later ones from the list. Keep the baselines only when returning to the base
+        // release, which is the last in the list.
         int index = all.indexOf(next.version());
         return new RolloutState(
                 next,
@@ -119,7 +120,10 @@ public record RolloutState(
         return new RolloutState(earlier, target, accepted, next, baselines);
     }
 
-    /** Returns a copy with another target, in which each worker's share of services.yml must be unchanged. */
+    /**
+     * Returns a copy with another target. The new target must generate the same services.yml for each worker as the old
+     * one.
+     */
     public RolloutState with(Release next) {
         return new RolloutState(earlier, next, accepted, rollout, baselines);
     }

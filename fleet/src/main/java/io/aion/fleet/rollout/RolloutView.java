@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  *     skipped the remaining steps
  * @param summary a description for display
  * @param revision the revision ID of the new file
- * @param previous the revision ID to which a stop rolls back
+ * @param previous the ID of the revision that a rollback restores
  * @param startedAt the start time; null without a roll-out
- * @param endedAt null while AION evaluates the change, which may continue after {@code done}
+ * @param endedAt null while AION evaluates the change. The evaluation may continue after {@code done}
  * @param secondsLeft the time until the current step may end
  * @param steps the steps in order
  * @param evidence the compared metrics, regressions first
- * @param givenUp the dead kanban since the change, by device
+ * @param givenUp the number of dead-lettered kanban since the change, by device
  * @param away the affected workers that are not connected
  * @param held the workers that keep their current share of services.yml regardless of the roll-out
- * @param untried whether the step has exceeded its maximum duration without kanban. It keeps waiting
+ * @param untried whether the step has exceeded its maximum duration without kanban. Such a step keeps waiting
  * @param trial the status of the dry run for a step without kanban; empty if there is none
  */
 public record RolloutView(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * generous to avoid false alarms, because every microservice is tested every second.
  *
  * <p>A worker is a managed device, and its baseline is its activity in the minutes before the change. The change
- * restarts the microservice, which has "settled" once that restart no longer affects its figures. A worker is "rewired"
+ * restarts the microservice, which is "stable" once that restart no longer affects its metrics. A worker is "rewired"
  * if the change alters its microservices, edges or intervals. The dispersion is the variance-to-mean ratio of the
  * kanban counts: 1 for random arrivals, and more for bursts.
  */
@@ -29,7 +29,7 @@ final class ServiceComparison {
     private static final double MIN_RATE_RATIO = 0.7;
     private static final double MAX_TIME_RATIO = 2;
 
-    /** The slowdown that is always tolerated, because scheduling jitter alone can double a time below this. */
+    /** The slowdown that is always tolerated, because scheduling jitter alone can double a shorter handling time. */
     private static final double NEGLIGIBLE_MILLIS = 5;
 
     private static final int MIN_TIMED_KANBAN = 50;
@@ -69,9 +69,9 @@ final class ServiceComparison {
     }
 
     /**
-     * Compares the share of kanban (messages) that were dead-lettered, or "given up". It includes the period in which
-     * the microservice restarted, because a restart causes no dead letters. With few recent kanban, it uses the totals
-     * since the change. An empty service name stands for the whole device.
+     * Compares the share of kanban (messages) that were dead-lettered, or "given up". Unlike most other metrics, it
+     * includes the period in which the microservice restarted, because a restart causes no dead letters. With few
+     * recent kanban, it uses the totals since the change. An empty service name stands for the whole device.
      */
     Optional<Evidence> deadLetters() {
         GroupActivity canary = sum(changed, worker -> {
@@ -85,7 +85,8 @@ final class ServiceComparison {
         if (count == 0) {
             return Optional.empty();
         }
-        // A baseline of N kanban can hide a failure rate of 1/N. Allow for that rate, limited to 0.1 % to 1 %.
+        // A baseline of N kanban can miss a failure rate of 1/N by chance. Tolerate that rate, but at least 0.1 % and
+        // at most 1 %.
         double minShare = Math.max(
                 0.001, 1 / Math.max(ENOUGH_KANBAN, (double) canary.before().kanban()));
         double expected = count * (minShare + expectedRate(canary, control, Activity::givenUp, kanban));
@@ -194,6 +195,7 @@ final class ServiceComparison {
                 .mapToDouble(worker -> worker.before(service).rate()
                         * worker.history().since(from, service).seconds())
                 .sum();
+        // The drift is the share of its usual throughput that the control group still reaches.
         double drift = controlUsual == 0 ? 1 : Math.min(1, control.now().kanban() / controlUsual);
         // The drift is an estimate too. A small control group can double the variance.
         variance *= controlUsual == 0 ? 1 : 1 + Math.min(1, usual / controlUsual);
@@ -213,7 +215,7 @@ final class ServiceComparison {
         return toEvidence("rate", worse, canary, control, rate, text);
     }
 
-    /** Detects a microservice that still handles kanban but sends none, which its rate would not show. */
+    /** Detects a microservice that still handles kanban but sends none. The throughput would not reveal that. */
     private Optional<Evidence> output() {
         Predicate<ComparedWorker> hasBaseline =
                 worker -> worker.before(service).activity().sent() >= ENOUGH_KANBAN;
@@ -236,16 +238,16 @@ final class ServiceComparison {
     }
 
     /**
-     * Returns whether a count of rare events reaches the sum of twice the expected value, four standard deviations and
-     * the margin.
+     * Returns whether a count of rare events is far above the expected value. The threshold is twice the expected
+     * value, plus four standard deviations of a Poisson distribution, plus a fixed margin.
      */
     private static boolean exceeds(long count, double expected, int margin) {
         return count >= margin + 2 * expected + 4 * Math.sqrt(expected);
     }
 
     /**
-     * Returns the expected frequency of an event: the upper estimate of its baseline, plus its rise on the other
-     * workers.
+     * Returns the expected rate of an event: the baseline rate plus one standard deviation, plus any rise in the
+     * control group. Without a baseline, returns the control group's current rate.
      */
     private static double expectedRate(
             GroupActivity canary,
@@ -270,6 +272,7 @@ final class ServiceComparison {
         if (now == null) {
             return Optional.empty();
         }
+        // Prefer a reason that is not empty.
         String reason = canary.workers().stream()
                 .map(worker -> worker.history().reason(service))
                 .max(Comparator.comparing(one -> !one.isEmpty()))
@@ -300,7 +303,7 @@ final class ServiceComparison {
         return sum(others, worker -> worker.history().since(from, service));
     }
 
-    /** Sums the activity of the changed workers after their restarts. */
+    /** Sums the canary group's activity since the microservice became stable. */
     private GroupActivity settled(Predicate<ComparedWorker> filter) {
         return sum(changed.stream().filter(filter).toList(), this::settled);
     }
@@ -309,7 +312,10 @@ final class ServiceComparison {
         return worker.history().since(worker.history().settledAt(service), service);
     }
 
-    /** Sums the other workers over the same period, so that a fleet-wide effect appears in both groups. */
+    /**
+     * Sums the control group's activity over the same period as the canary group's, so that a fleet-wide effect appears
+     * in both groups.
+     */
     private GroupActivity controlFor(GroupActivity canary, Predicate<ComparedWorker> filter) {
         long from = settledAt(canary);
         return sum(
@@ -324,7 +330,7 @@ final class ServiceComparison {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns whether a changed worker has been measured for long enough since the slot {@code from}. */
+    /** Returns whether a canary worker has been measured for long enough since the slot {@code from}. */
     private boolean hasWindow(GroupActivity canary, long from) {
         return canary.workers().stream().anyMatch(worker -> worker.history().slotsSince(from, service) > MIN_WINDOW);
     }

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /**
  * The evaluation of one step of a roll-out, which sends a changed services.yml to more and more managed devices
- * (workers). It says whether the workers that run the change do worse.
+ * (workers). It says whether the workers that run the change show a regression.
  *
  * @param evidence the compared metrics, regressions first
  * @param enough whether those workers have handled enough kanban to reveal a regression
@@ -49,7 +49,8 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
                 busy.add(comparison);
             }
         }
-        // If no microservice does worse, check the device's total too. Only it includes every dead or lost kanban.
+        // If no microservice shows a regression, also check the device's total. Only that total includes every dead or
+        // lost kanban.
         if (evidence.stream().noneMatch(Evidence::worse)) {
             new ServiceComparison(ActivityHistory.DEVICE, changed, others)
                     .deadLetters()
@@ -64,8 +65,9 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
     }
 
     /**
-     * Keeps only the metrics that are still meaningful hours after the change. Rates and times vary between shifts, and
-     * unchanged microservices restart for unrelated reasons.
+     * Keeps only the metrics that are still meaningful hours after the change. These are dead letters, and restarts of
+     * the changed microservices. Rates and handling times vary between work shifts, and unchanged microservices restart
+     * for unrelated reasons.
      *
      * @param changed the names of the changed microservices
      */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param kanban the number of logged kanban that the rules processed
  * @param differs whether any output would be different
  * @param ran the rules that ran
- * @param watched the microservices that did not run
+ * @param watched the microservices that did not run, but have changed or may receive different kanban
  * @param untried the microservices for which the dry run is inconclusive
  */
 public record TrialResult(
@@ -20,6 +20,8 @@ public record TrialResult(
      * The result for one rule.
      *
      * @param summary a description of its outputs
+     * @param received the number of kanban that it received
+     * @param differences the outputs that differ with the change
      * @param givenUp the kanban on which it fails with the change
      * @param gaveUpBefore the number of logged kanban on which it fails without the change
      */
@@ -32,8 +34,8 @@ public record TrialResult(
             long gaveUpBefore) {}
 
     /**
-     * A microservice's failures. For a connector that did not run, they are predicted from the kanban fields that its
-     * settings refer to.
+     * A microservice's failures. A connector does not run in a dry run. Its failures are predicted from the kanban
+     * fields that its settings refer to.
      *
      * @param givenUp the kanban on which it would fail with the change
      * @param gaveUpBefore the number of failures without the change
@@ -61,6 +63,10 @@ public record TrialResult(
                 .toList();
     }
 
-    /** Kanban that differ in the same way. For failed kanban, the subject is the reason. */
+    /**
+     * A group of kanban that differ or fail in the same way.
+     *
+     * @param subject what differs, or the reason for the failure
+     */
     public record Group(String subject, long count) {}
 }

@@ -19,11 +19,11 @@ public record TrialVerdict(Outcome outcome, String text) {
     /** No dry run has started. */
     public static final TrialVerdict NONE = new TrialVerdict(Outcome.OPEN, "");
 
-    /** The minimum number of failures for a regression, as for live kanban. */
+    /** The minimum number of failures for a regression. The same minimum applies to live kanban. */
     private static final int MIN_FAILURES = 4;
 
     /**
-     * The result of a dry run. {@code OPEN} means inconclusive. That includes changed outputs, because a dry run
+     * The result of a dry run. {@code OPEN} means inconclusive. Changed outputs are inconclusive too, because a dry run
      * executes only AION's rules, and not the microservices that would receive those outputs.
      */
     public enum Outcome {

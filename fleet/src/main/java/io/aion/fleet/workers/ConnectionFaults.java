@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** Helpers for describing connection failures and for closing sockets quietly. */
 public final class ConnectionFaults {
 
-    /** The advice for two devices that have not joined. It is valid on either device. */
+    /** The advice for two devices that have not joined (paired with) each other. The text applies on either device. */
     public static final String HOW_TO_JOIN =
             "run 'aionctl device invite' on one of the two devices, and 'aionctl device join CODE' on the other";
 

@@ -38,7 +38,8 @@ public final class DeviceApi implements HealthSource {
     /**
      * Creates a client.
      *
-     * @param url the address of all-in-one, or of avis-backend, which proxies the other services
+     * @param url the address of the all-in-one process, or of the avis-backend service, which proxies the other
+     *     services
      */
     public DeviceApi(String url, ApiToken token) {
         this.url = url.replaceFirst("/+$", "");

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.NullNode;
 /** Sends a master's HTTP requests to one device of its fleet or to all, including the master itself. */
 public final class DeviceCalls {
 
-    /** The timeout for querying all devices, which is half of aionctl's timeout. */
+    /** The timeout for querying all devices. It is half of aionctl's timeout. */
     private static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(5);
 
     /** The size limit that all responses share, so that a hundred of them fit into the master's heap. */
@@ -97,6 +97,7 @@ public final class DeviceCalls {
             return List.of();
         }
         int share = Math.max(MIN_BYTES, TOTAL_BYTES / workers.size());
+        // The request has only viewer rights (false).
         LinkCall call = new LinkCall("GET", path, Map.of(), new byte[0], false, share);
         List<Callable<DeviceAnswer>> calls = new ArrayList<>();
         calls.add(() -> query(ownName.get(), LinkCall.get(path), NullNode.getInstance()));
@@ -106,6 +107,7 @@ public final class DeviceCalls {
         }
     }
 
+    /** Calls one device. If it gives no definite answer, adds its last health report from {@code status}. */
     private DeviceAnswer query(String device, LinkCall call, JsonNode status) throws InterruptedException {
         LinkAnswer answer = call(device, call, BROADCAST_TIMEOUT);
         JsonNode none = NullNode.getInstance();

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The trace of a flow (a message and all messages derived from it) across a master and its workers.
  *
- * @param hops the messages, as in {@code GET /api/trace/{flow}}, without duplicates and each with its {@code device};
- *     parents precede their children
+ * @param hops the messages in the format of {@code GET /api/trace/{flow}}, each with its {@code device}. Duplicates are
+ *     removed, and parents precede their children
  * @param complete false if a device's trace was truncated
  * @param parked the flow's dead letters from {@code GET /api/dead}, each with its {@code device}
  * @param missing the devices that did not respond
@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record FlowAcrossDevices(
         String flow, List<ObjectNode> hops, boolean complete, List<ObjectNode> parked, List<DeviceAnswer> missing) {
 
-    /** Merges the devices' traces and parked kanban. */
+    /** Merges the devices' traces and dead letters. */
     public static FlowAcrossDevices of(String flow, List<DeviceAnswer> traces, List<DeviceAnswer> parked) {
         Map<String, DeviceAnswer> missing = new LinkedHashMap<>();
         Stream.concat(traces.stream(), parked.stream())
@@ -51,12 +51,12 @@ public record FlowAcrossDevices(
     }
 
     /**
-     * Removes duplicates. A kanban that crosses devices is logged by both, and only the sender's entry is kept. The
-     * receiver's entry has the same ID or, after a broadcast, an ID derived from it.
+     * Removes duplicates. A kanban that crosses devices is logged by both devices, and only the sender's entry is kept.
+     * The receiver's entry has the same ID or, after a broadcast, an ID derived from it.
      */
     private static Map<String, ObjectNode> deduplicate(List<ObjectNode> all) {
-        // The first entry of each ID wins, so sort the sender's first. A toDevice marks a sender's entry, and a
-        // toService a receiver's.
+        // The first entry of each ID wins, so sort the sender's entry first. A sender's entry has the field toDevice,
+        // and a receiver's entry has toService.
         Map<String, ObjectNode> hops = new LinkedHashMap<>();
         all.stream()
                 .sorted(Comparator.comparing(
@@ -105,7 +105,7 @@ public record FlowAcrossDevices(
                         .forEach(ready::add);
             }
         }
-        // Clients choose IDs and parents, so there may be a cycle.
+        // Hops remain only if they form a cycle, which is possible because clients choose IDs and parents. Append them.
         ordered.addAll(remaining.values());
         return ordered;
     }

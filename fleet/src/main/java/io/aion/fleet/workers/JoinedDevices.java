@@ -3,7 +3,10 @@ package io.aion.fleet.workers;
 import java.util.Map;
 import java.util.Optional;
 
-/** Provides the devices that this device trusts. Implemented by send-anything. */
+/**
+ * Provides the devices that this device trusts. A device has <em>joined</em> once it is paired with this one. The
+ * send-anything service implements this interface.
+ */
 public interface JoinedDevices {
 
     /** Returns the public key of each joined device, by name. */

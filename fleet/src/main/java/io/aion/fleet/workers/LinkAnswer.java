@@ -8,8 +8,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.NullNode;
 
 /**
- * The HTTP response to a {@link LinkCall}. A transport failure is represented as a problem (RFC 9457) with status 502
- * or 503.
+ * The HTTP response to a {@link LinkCall}. A transport failure is represented as a problem detail (RFC 9457) with
+ * status 502 or 503.
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
 public record LinkAnswer(int status, Map<String, String> headers, byte[] body) {

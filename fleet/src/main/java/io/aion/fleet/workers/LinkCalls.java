@@ -72,7 +72,8 @@ final class LinkCalls implements AutoCloseable {
     }
 
     /**
-     * Dispatches requests and responses, and returns the next message of another kind. Only one thread may call this.
+     * Reads messages until one is neither a request nor a response, and returns that message. Dispatches the requests
+     * and responses on the way. Only one thread may call this method.
      */
     LinkMessage receive() throws IOException {
         while (true) {

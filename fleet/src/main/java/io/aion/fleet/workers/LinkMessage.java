@@ -5,8 +5,8 @@ import io.aion.spring.WorkerReport.Assignment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message between a master and a worker. At most one nullable component is set. An empty message is the master's
- * heartbeat, and confirms that the worker is registered.
+ * A message between a master and a worker. At most one nullable component is set. If none is set, the message is the
+ * master's heartbeat, which also confirms that the worker is registered.
  *
  * @param report the worker's status
  * @param part the services.yml that the worker should apply
@@ -24,8 +24,8 @@ record LinkMessage(
     static final LinkMessage HEARTBEAT = offering(null);
 
     /**
-     * The maximum message size: a request body in Base64, plus path and headers. A part has at most 1 MiB, which JSON
-     * escaping may double.
+     * The maximum message size. It fits the largest request body in Base64, plus path and headers. It also fits a
+     * services.yml, which has at most 1 MiB and may double in size through JSON escaping.
      */
     static final int MAX_BYTES = 6 << 20;
 

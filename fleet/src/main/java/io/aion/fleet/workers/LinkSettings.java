@@ -7,11 +7,10 @@ import java.time.Duration;
  *
  * @param connectWithin the connection timeout
  * @param silence idle time after which a connection counts as lost
- * @param longestPause maximum pause between two attempts
+ * @param longestPause the maximum delay between two attempts
  */
 public record LinkSettings(Duration connectWithin, Duration silence, Duration longestPause) {
 
-    /** Returns the heartbeat interval. */
     Duration heartbeat() {
         return silence.dividedBy(3);
     }

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores which joined (paired and trusted) device is this device's master, the source of its services.yml. Also stores
- * the address at which each device was joined. This is a separate file, so that older releases can still read the list
- * of trusted devices.
+ * the address at which each device was joined. This data is kept apart from the list of trusted devices, so that older
+ * releases can still read that list.
  */
 public final class MasterChoice {
 
@@ -44,8 +44,8 @@ public final class MasterChoice {
     }
 
     /**
-     * Returns the device to which this device reports, even if it may no longer {@linkplain #manager manage} this
-     * device. Returns empty if that device was removed or has a new key.
+     * Returns the master: the device to which this device reports, even if its right to {@linkplain #manager manage}
+     * this device was revoked. Returns empty if the master was removed or has a new key.
      */
     public Optional<String> master() {
         Properties snapshot = entries;
@@ -55,7 +55,7 @@ public final class MasterChoice {
                 .map(_ -> name);
     }
 
-    /** Returns the device that may currently replace services.yml. */
+    /** Returns the master if it currently has the right to replace this device's services.yml. */
     public Optional<String> manager() {
         return master().filter(_ -> Boolean.parseBoolean(entries.getProperty(MANAGES)));
     }

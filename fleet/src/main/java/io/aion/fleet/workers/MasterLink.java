@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
  * master generates for this worker), and answers the master's HTTP requests.
  *
  * <p>Reporting to a master and being managed by it are separate. {@link MasterChoice#master} is the device that gets
- * the reports. It is also the {@link MasterChoice#manager} while it has the right to manage this device. Without that
- * right, its parts are discarded and its requests are refused.
+ * the reports. {@link MasterChoice#manager} returns that device only while it has the right to manage this one. Without
+ * that right, the master's parts are discarded and its requests are refused.
  *
  * <p>One background thread connects, reports and installs. Each connection adds a thread that reads the master's
- * messages. Releasing {@code wake} ends the first thread's current wait.
+ * messages. Releasing {@code wake} ends the background thread's current wait.
  */
 public final class MasterLink implements AutoCloseable {
 
@@ -39,12 +39,15 @@ public final class MasterLink implements AutoCloseable {
     /** The interval for detecting local changes, such as a new secret or a manual edit. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The wait for registration. {@code aionctl} waits 10 s in total, including the join. */
+    /**
+     * How long to wait for a new master to register this worker. {@code aionctl} waits 10 s in total, including the
+     * pairing.
+     */
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(4);
 
     /**
      * How long a connection must last to count as stable, and so to confirm an upgrade. Connecting once is not enough:
-     * if an upgraded AION crashes soon after each start, the master cannot roll it back.
+     * if an upgraded AION crashes soon after each start, the master cannot roll the upgrade back.
      */
     private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
 
@@ -113,7 +116,7 @@ public final class MasterLink implements AutoCloseable {
         thread.start();
     }
 
-    /** Sets a listener that runs about once a second, once a connection to the master has lasted 30 s. */
+    /** Sets a listener that runs about once a second after a connection to the master has lasted 30 s. */
     public void whileStable(Runnable listener) {
         onStable = listener;
     }
@@ -123,7 +126,10 @@ public final class MasterLink implements AutoCloseable {
         return fault;
     }
 
-    /** Calls the master, which answers only {@link WorkerLinks#OPEN_TO_WORKERS}. Without a connection, the answer has the status 503. */
+    /**
+     * Calls the master, which answers only the paths in {@link WorkerLinks#OPEN_TO_WORKERS}. Without a connection, the
+     * answer has the status 503.
+     */
     public LinkAnswer call(LinkCall call, Duration timeout) throws InterruptedException {
         LinkCalls current = calls;
         return current == null ? LinkCalls.notConnected("the master") : current.call(call, timeout);
@@ -163,8 +169,8 @@ public final class MasterLink implements AutoCloseable {
     }
 
     /**
-     * Returns the addresses to try. The one in services.yml comes first, so that a master can move. The stored one is a
-     * fallback, so that a wrong address cannot lock the master out.
+     * Returns the addresses to try. The address in services.yml comes first, so that a master can move. The stored
+     * address is a fallback, so that a wrong address in services.yml cannot cut this worker off from its master.
      */
     private List<MasterAddress> addresses(String master) {
         Stream<MasterAddress> configured = Stream.ofNullable(

@@ -27,14 +27,14 @@ final class PartInstaller implements AutoCloseable {
     private static final int MAX_REASON_LENGTH = 1_000;
 
     /**
-     * The number of consecutive unanswered fetches after which this worker refuses the part. A single one only means a
-     * lost connection.
+     * The number of consecutive unanswered fetches after which this worker refuses the part. A single unanswered fetch
+     * only means a lost connection.
      */
     private static final int MAX_UNANSWERED = 3;
 
     /**
-     * The pause after a failed fetch, as a multiple of its duration, so that a corrupt large file does not saturate the
-     * link.
+     * The backoff after a failed fetch, as a multiple of the fetch's duration, so that a corrupt large file does not
+     * saturate the link.
      */
     private static final int PAUSE_FACTOR = 5;
 
@@ -58,7 +58,7 @@ final class PartInstaller implements AutoCloseable {
     private final Supplier<ServicesFile> file;
     private final Runnable wake;
     private final AtomicReference<@Nullable Offer> offer = new AtomicReference<>();
-    /** The version of the part whose programs are being fetched. */
+    /** The version of the part whose programs are being fetched; empty if there is none. */
     private final AtomicReference<String> fetching = new AtomicReference<>("");
 
     private volatile Refusal refusal = new Refusal("", "");
@@ -107,8 +107,10 @@ final class PartInstaller implements AutoCloseable {
                 || part.version().equals(fetching.get())) {
             return;
         }
+        // Cancel the fetch for an older part.
         close();
         try {
+            // A pin is a comment in the part that names the version of a program folder.
             Map<String, String> pins = ProgramPins.read(part.text().getBytes(StandardCharsets.UTF_8));
             Map<String, String> missing = pins.isEmpty() ? pins : broker.missingPrograms(pins);
             if (missing.isEmpty()) {
@@ -140,10 +142,12 @@ final class PartInstaller implements AutoCloseable {
             awaitEnd(previous);
             long start = System.nanoTime();
             boolean fetched = fetchAll(part, programs);
-            // Pause if the master did answer, but the fetch failed.
+            // Back off if the master did answer, but the fetch failed.
             if (!fetched && refusal.version().equals(part.version()) && unanswered == 0) {
                 Thread.sleep(Duration.ofNanos((System.nanoTime() - start) * PAUSE_FACTOR));
             }
+            // Unless the fetch was cancelled, mark it as finished. After a success, offer the part again for
+            // installation.
             if (!Thread.currentThread().isInterrupted() && fetching.compareAndSet(part.version(), "") && fetched) {
                 offer.compareAndSet(null, new Offer(part, true));
                 wake.run();
@@ -159,7 +163,8 @@ final class PartInstaller implements AutoCloseable {
                 thread.join();
             }
         } catch (InterruptedException e) {
-            // Keep waiting, because the next fetch joins only this thread.
+            // Keep waiting despite the interrupt. The next fetch waits only for the current thread, and must not
+            // overlap with the older one.
             awaitEnd(thread);
             throw e;
         }
@@ -177,8 +182,8 @@ final class PartInstaller implements AutoCloseable {
                             .unpack(fetch.run(), file.get().programs().getOrDefault(folder, ""));
                     LOG.info("the folder {} is here; {} bytes came from the master", folder, fetch.received());
                 }
-                // Ask whether the part is still wanted. If the master has rolled back to the part that runs here, it
-                // sends no offer that would cancel this fetch.
+                // Ask whether the part is still assigned. If the master has rolled back to the part that already runs
+                // here, the master sends no offer that would cancel this fetch.
                 fetch.checkStillAssigned();
                 unanswered = 0;
             } catch (IOException | RuntimeException e) {
@@ -186,7 +191,8 @@ final class PartInstaller implements AutoCloseable {
                     throw new InterruptedException();
                 }
                 boolean noAnswer = e instanceof ProgramFetch.NoAnswerException;
-                // Count consecutive unanswered fetches. One that received some bytes starts the count again at 1.
+                // Count consecutive unanswered fetches. An answer resets the count to 0, and a fetch that received some
+                // bytes restarts it at 1.
                 unanswered = !noAnswer ? 0 : fetch.received() > 0 ? 1 : unanswered + 1;
                 if (!noAnswer || unanswered >= MAX_UNANSWERED) {
                     boolean readable = e instanceof IOException && !(e instanceof FileSystemException);

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  * concatenated files. An interrupted download resumes.
  *
  * <p>This class runs on a worker, a device that the master manages. The worker's <em>part</em> is the services.yml that
- * the master generates for it, and names the versions that it may download. A version's manifest lists its files, and
- * the manifest's hash is the version's ID.
+ * the master generates for it. The part names the versions that the worker may download. A version's manifest lists its
+ * files, and the manifest's hash is the version's ID.
  */
 final class ProgramFetch {
 
@@ -61,7 +61,6 @@ final class ProgramFetch {
         this.id = id;
     }
 
-    /** Returns the number of bytes received. */
     long received() {
         return received;
     }

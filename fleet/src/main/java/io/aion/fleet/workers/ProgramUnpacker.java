@@ -23,15 +23,15 @@ import org.springframework.util.FileSystemUtils;
  * Builds the folder from which a version of a user's program runs, and publishes it atomically. The version's manifest
  * lists the files, and the {@link ProgramStore} holds their content.
  *
- * <p>The folder looks like an edit of the previous version: it inherits the installed packages in {@code .venv} and
- * {@code node_modules} (its environments), and unchanged files keep their timestamps. A program's {@code run} script
- * therefore reinstalls packages only if their list has changed.
+ * <p>The folder looks like an edit of the previous version: it inherits the package environments {@code .venv} and
+ * {@code node_modules}, and unchanged files keep their timestamps. A program's {@code run} script therefore reinstalls
+ * packages only if their list has changed.
  */
 final class ProgramUnpacker {
 
     /**
-     * Files of this size or more are read-only hard links, unless they are executable. All others are copies, which the
-     * program may change.
+     * Files of this size or more become read-only hard links, unless they are executable. All other files are copied,
+     * so that the program may change them.
      */
     private static final long LINK_THRESHOLD = 1 << 20;
 
@@ -120,8 +120,8 @@ final class ProgramUnpacker {
                 } else if (Files.isDirectory(source)) {
                     Files.createDirectory(target);
                 } else if (FILES_WITH_PATHS.matcher(path).matches() && Files.size(source) < LINK_THRESHOLD) {
-                    // Replace the old version ID in the paths. IDs have a fixed length, so a binary file stays valid
-                    // too.
+                    // Replace the old version ID in the paths. IDs have a fixed length, so the replacement does not
+                    // corrupt a binary file.
                     String text = Files.readString(source, StandardCharsets.ISO_8859_1)
                             .replace(String.valueOf(earlier.getFileName()), String.valueOf(version.getFileName()));
                     Files.writeString(target, text, StandardCharsets.ISO_8859_1);

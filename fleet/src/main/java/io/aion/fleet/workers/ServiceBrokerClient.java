@@ -21,7 +21,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ServiceBrokerClient {
 
-    /** Stays below the idle timeout of the connections between devices. */
+    /**
+     * Shorter than the idle timeout of the connections between devices, so that a slow call does not drop such a
+     * connection.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final String url;
@@ -42,7 +45,8 @@ public final class ServiceBrokerClient {
     }
 
     /**
-     * Applies the services.yml that the master has generated for this worker (its part), with the master as its author.
+     * Applies the services.yml that the master has generated for this worker (its part). Records the master as the
+     * author.
      */
     public void apply(String master, String part) throws IOException, InterruptedException {
         call(request("PUT", "/api/file")

@@ -46,7 +46,7 @@ public final class WorkerLinks implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("worker-links").unstarted(this::run);
 
     /**
-     * A refused second connection under a worker's name.
+     * A second connection under a worker's name, which was refused.
      *
      * @param at the time, from {@link System#nanoTime()}
      */
@@ -135,7 +135,7 @@ public final class WorkerLinks implements AutoCloseable {
         try (JsonSocket socket = new JsonSocket(accepted, settings.silence());
                 LinkCalls calls = new LinkCalls(socket, name, call -> answer(name, call))) {
             // Read the first report even from a device that will be refused. Closing a socket with unread bytes resets
-            // it, and the refusal could be lost.
+            // the connection, and the refusal could be lost.
             Link link = new Link(socket, calls, validReport(socket.receive(LinkMessage.class, LinkMessage.MAX_BYTES)));
             String refusal = trustError.isEmpty() ? register(name, link) : trustError;
             if (!refusal.isEmpty()) {
@@ -157,7 +157,7 @@ public final class WorkerLinks implements AutoCloseable {
         }
     }
 
-    /** Reads reports until more than the health has changed. Health updates can wait for the next poll. */
+    /** Reads reports until a field other than the health changes. Health updates can wait for the next poll. */
     private static void awaitChange(Link link) throws IOException {
         WorkerReport last = link.report.withoutHealth();
         do {
@@ -170,12 +170,13 @@ public final class WorkerLinks implements AutoCloseable {
             return LinkAnswer.failed(403, "the master does not answer this call of a worker");
         }
         Map<String, String> caller = Map.of(CallerHeaders.USER, CallerHeaders.encode(worker));
+        // Forward the request with only viewer rights (false).
         return api.call(new LinkCall("GET", call.path(), caller, new byte[0], false, call.limit()), DeviceApi.TIMEOUT);
     }
 
     /**
-     * Validates a report. The master's name and address are copied into the worker's part, where an invalid one would
-     * block the whole file.
+     * Returns the message's report after validating it. The master's name and address are copied from the report into
+     * the worker's part. An invalid name or address there would make the master's whole services.yml invalid.
      */
     private static WorkerReport validReport(LinkMessage message) throws IOException {
         WorkerReport report = message.report();
