@@ -10,17 +10,18 @@ import io.aion.topology.Numbers;
 import java.util.List;
 
 /**
- * The route of a kanban (message) from another device, according to the receiving device's services.yml. The sending
- * device either names the target microservice, or names the producing one. In the second case, the kanban's connection
- * key selects the target from the producer's {@code nextService}.
+ * The route of a kanban (message) from another device, according to the receiving device's services.yml.
+ *
+ * <p>The sending device names either the target microservice or the microservice that produced the kanban. In the
+ * second case, the kanban's connection key selects the target from the producer's {@code nextService}.
  */
 public sealed interface IncomingRoute {
 
     /**
-     * Delivers directly to a microservice.
+     * Delivers directly to a microservice. The caller must also copy the kanban to the log.
      *
-     * @param target the instance's input. The caller must also copy the kanban to the log
-     * @param owner the folder name of that instance
+     * @param target the input of the receiving instance
+     * @param owner the folder name of that instance, {@code <service>_<number>}
      */
     record Direct(Target target, String owner) implements IncomingRoute {}
 
@@ -42,9 +43,9 @@ public sealed interface IncomingRoute {
     /**
      * The addressing that the sending device provides.
      *
-     * @param service the target microservice, or the sending one if {@code byKey} is set
+     * @param service the target microservice, or the producing one if {@code byKey} is set
      * @param number the instance number of that microservice
-     * @param byKey whether the receiver derives the target from the sender and the connection key
+     * @param byKey whether the receiver derives the target from the producer and the connection key
      * @param connectionKey the kanban's connection key
      */
     record Address(String service, int number, boolean byKey, String connectionKey) {}
@@ -65,7 +66,7 @@ public sealed interface IncomingRoute {
     /**
      * Determines the route, and checks the sender's permissions.
      *
-     * @param from the local name of the sending device
+     * @param from the name under which this device knows the sending device
      */
     static IncomingRoute of(ServicesFile file, String ownName, Address address, String from, Permits permits) {
         IncomingRoute route = of(file, ownName, address);
@@ -86,7 +87,10 @@ public sealed interface IncomingRoute {
         return address.byKey() && address.service().equals(Names.ERASURES);
     }
 
-    /** Returns the receiving microservices. If the flow ends here, returns the sending microservice. */
+    /**
+     * Returns the microservices for which the sender needs permission: those that receive the kanban. If the producer
+     * has no next service for the connection key, returns the producer itself.
+     */
     private static List<String> receivers(ServicesFile file, Address address) {
         Microservice service = file.microservices().get(address.service());
         if (service == null || !address.byKey()) {

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param name its name under {@code devices}
  * @param host its host name or address; empty if this device must wait for the peer to connect
  * @param port the port on which it receives kanban
- * @param queues the local queues that hold its kanban
+ * @param queues the local queues in which kanban wait to be sent to the peer
  */
 public record Peer(String name, String host, int port, Set<DeviceQueue> queues) {
 
@@ -37,12 +37,14 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      *
      * @param queue the queue name
      * @param service the target microservice; empty if the receiver derives it from sender and connection key
-     * @param number the target's instance number, derived from the sender's; 0 without a target
+     * @param number the target's instance number, derived from that of the sending instance; 0 if {@code service} is
+     *     empty
      */
     public record DeviceQueue(String queue, String service, int number) {}
 
     /**
-     * Resolves the targets of a kanban for an aion-core device, which does not route incoming kanban itself.
+     * Resolves the targets of a kanban for a device that runs aion-core, the original AION. Such a device does not
+     * route incoming kanban itself.
      *
      * @param file this device's services.yml
      * @param deviceQueue the queue that held the kanban
@@ -61,8 +63,8 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
     }
 
     /**
-     * Returns the peers of a valid services.yml, by name. Omits devices that no microservice can send to.
-     * {@code TopologyCompiler} declares the same queues.
+     * Returns the peers of a valid services.yml, by name. Omits devices that no microservice can send to. The queues
+     * listed here must match those that {@code TopologyCompiler} declares in RabbitMQ.
      */
     public static Map<String, Peer> of(ServicesFile file) {
         InstanceRoutes routes = InstanceRoutes.of(file);
@@ -81,8 +83,8 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
                         Set<DeviceQueue> peerQueues = queues.get(target.device());
                         if (peerQueues != null) {
                             peerQueues.add(deviceQueue(target));
-                            // If the route is urgent, its normal queue may still hold kanban from before it became
-                            // urgent.
+                            // An urgent route has a queue of its own. Also include the normal queue, which may still
+                            // hold kanban from before the route became urgent.
                             peerQueues.add(deviceQueue(target.withNormalPriority()));
                         }
                     }

@@ -13,8 +13,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the paths of a kanban's files on the receiving device. They lie below one folder and keep their relative
- * layout. Both devices derive the paths from the kanban. This class also validates the names that another device sends.
+ * Computes the paths of a kanban's files on the receiving device. The files are stored below one folder and keep their
+ * relative layout. Both devices derive the paths from the kanban. This class also validates the names that another
+ * device sends.
+ *
+ * <p>An <em>entry</em> is a file or folder in the kanban's {@code fileList}.
  */
 public final class TransferPaths {
 
@@ -24,7 +27,7 @@ public final class TransferPaths {
     /** The subfolder for payloads, the binary data to which a kanban's metadata refers. */
     public static final String PAYLOADS = "payload";
 
-    /** The maximum folder depth, which equals that of the data-sweeper. */
+    /** The maximum folder depth. The data-sweeper, which deletes old files, has the same limit. */
     public static final int MAX_DEPTH = 100;
 
     private static final int MAX_NAME_LENGTH = 255;
@@ -36,6 +39,7 @@ public final class TransferPaths {
     /**
      * Returns the path of each entry, relative to the common ancestor of all entries.
      *
+     * @param dataPath the folder against which relative entries are resolved
      * @throws IllegalArgumentException if an entry is not a valid path
      */
     public static List<String> relativePaths(String dataPath, List<String> fileList) {
@@ -137,7 +141,7 @@ public final class TransferPaths {
     }
 
     /**
-     * Validates a path from another device, which must start with {@value #FILES} or {@value #PAYLOADS}. Returns the
+     * Validates a path from another device, which must start with {@link #FILES} or {@link #PAYLOADS}. Returns the
      * error, or an empty string if the path is valid.
      */
     public static String validate(String name) {

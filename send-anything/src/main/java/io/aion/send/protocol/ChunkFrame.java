@@ -4,16 +4,22 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A reusable frame buffer that carries file segments. Its checksum is CRC32C, which processors accelerate. That detects
- * all errors of up to three bits, all bursts of up to 32 bits, and all but one in four billion other errors.
+ * A reusable frame buffer that carries one chunk of a file transfer. The content of a chunk is a series of file
+ * segments.
+ *
+ * <p>The checksum is CRC32C, which processors accelerate. It detects all errors of up to three bits, all bursts of up
+ * to 32 bits, and all but one in four billion other errors.
  */
 public final class ChunkFrame {
 
-    /** The maximum size of the segments. It takes 20 ms at 100 Mbit/s, and little is resent when a transfer resumes. */
+    /**
+     * The maximum total size of the segments in a chunk. A full chunk takes 20 ms at 100 Mbit/s, so a resumed transfer
+     * repeats little data.
+     */
     public static final int CAPACITY = 256 * 1024;
 
     static final byte KIND = 'C';
-    /** The header size: length, kind, transfer, chunk number and checksum. */
+    /** The header size: length, kind, transfer ID, chunk number and checksum. */
     private static final int HEADER = Integer.BYTES + 1 + Long.BYTES + Long.BYTES + Integer.BYTES;
 
     private static final int TRANSFER_OFFSET = Integer.BYTES + 1;
@@ -61,7 +67,6 @@ public final class ChunkFrame {
         frame.clear().limit(Integer.BYTES + length);
     }
 
-    /** Returns the number of the transfer. */
     public long transfer() {
         return frame.getLong(TRANSFER_OFFSET);
     }
@@ -85,10 +90,12 @@ public final class ChunkFrame {
         return frame.array();
     }
 
+    /** Returns the size of the frame in bytes, including the length prefix. */
     int length() {
         return frame.limit();
     }
 
+    /** Returns the largest value that the length prefix may have. */
     int maxLength() {
         return frame.capacity() - Integer.BYTES;
     }

@@ -37,6 +37,7 @@ public record DeviceConnection(FrameSocket socket, int version, long processId, 
         onOpen.accept(socket);
         try {
             socket.send(hello);
+            // The argument false means that this is not a reverse connection.
             DeviceConnection connection = fromAnswer(socket, socket.receive(), false);
             socket.keepAlive();
             return connection;
@@ -56,6 +57,7 @@ public record DeviceConnection(FrameSocket socket, int version, long processId, 
         }
     }
 
+    /** Completes the handshake with the other device's answer to the greeting, or throws if it is no valid welcome. */
     static DeviceConnection fromAnswer(FrameSocket socket, Frame answer, boolean reverse) throws IOException {
         return switch (answer) {
             case Frame.Welcome welcome

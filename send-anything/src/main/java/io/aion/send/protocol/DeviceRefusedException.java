@@ -3,8 +3,8 @@ package io.aion.send.protocol;
 import java.io.IOException;
 
 /**
- * Thrown if sending to a device is forbidden, or the device refuses. The sender then does not fall back to aion-core's
- * protocol.
+ * Thrown if sending to a device is forbidden, or the device refuses. After this exception, the sender does not fall
+ * back to the protocol of aion-core, the original AION.
  */
 public final class DeviceRefusedException extends IOException {
 

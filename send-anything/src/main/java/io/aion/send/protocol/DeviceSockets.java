@@ -20,7 +20,10 @@ public interface DeviceSockets {
      */
     Socket connect(String device, String host, int port, Duration timeout) throws IOException;
 
-    /** Returns whether a device has joined, so that its kanban may use only authenticated connections. */
+    /**
+     * Returns whether a device has joined (been paired with) this one. Kanban to and from a joined device may use only
+     * authenticated connections.
+     */
     boolean hasJoined(String device);
 
     /** Returns why this device must not listen on an address, or an empty string if it may. */
@@ -30,7 +33,7 @@ public interface DeviceSockets {
      * Accepts a connection from another device, and authenticates the device if required.
      *
      * @param timeout the handshake timeout
-     * @return empty if the connection had another purpose than kanban, and has been handled
+     * @return empty if the connection carries no kanban and has already been handled, such as a request to join
      */
     Optional<AcceptedSocket> accept(Socket socket, Duration timeout) throws IOException;
 

@@ -4,9 +4,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One unit of the protocol between two devices. A connection starts with {@link Hello} and {@link Welcome}. Each
- * {@link KanbanMessage} is answered by {@link Accepted} or {@link Refused}. The files of a kanban (message) travel
- * before it: an {@link Offer}, the chunks and {@link Sent}, which the receiver confirms with {@link Stored}.
+ * One unit of the protocol between two devices.
+ *
+ * <p>A connection starts with {@link Hello} and {@link Welcome}. Each {@link KanbanMessage} is answered by
+ * {@link Accepted} or {@link Refused}. If a kanban (message) has files, the sender transfers them first: it sends an
+ * {@link Offer}, the chunks of data, and {@link Sent}. The receiver confirms the files with {@link Stored}.
  */
 public sealed interface Frame {
 
@@ -19,7 +21,7 @@ public sealed interface Frame {
     /** The first version that transfers files. */
     int WITH_FILES = 2;
 
-    /** The first version in which the receiver may open the connection. */
+    /** The first version with reverse connections, which the receiver opens. */
     int WITH_REVERSE_CONNECTIONS = 3;
 
     /**
@@ -28,7 +30,7 @@ public sealed interface Frame {
      *
      * @param version the oldest supported version. Version 1 peers read only this field, and not {@code newest}
      * @param from the name of the greeting device
-     * @param to the name by which it knows the other device
+     * @param to the name by which the greeting device knows the other device
      * @param newest the newest supported version
      * @param processId 0 from a sender. From a receiver, a random ID that distinguishes devices with the same name
      */
@@ -44,7 +46,7 @@ public sealed interface Frame {
      * Accepts a greeting.
      *
      * @param version the newest version that both sides support
-     * @param processId as in {@link Hello}; 0 for an older AION
+     * @param processId the receiver's random ID, as in {@link Hello}; 0 from an older AION
      */
     record Welcome(int version, long processId) implements Frame {}
 
@@ -60,7 +62,8 @@ public sealed interface Frame {
      * @param properties the AMQP properties, including the headers
      * @param body the unchanged message body
      * @param hasPaths whether the kanban contains paths of the sending device
-     * @param filesOf the owner of its files, from {@link Stored}; empty without files
+     * @param filesOf the instance that owns the kanban's files on the receiver, from {@link Stored#owner()}; empty if
+     *     there are no files
      */
     record KanbanMessage(
             long sequence,
@@ -117,7 +120,7 @@ public sealed interface Frame {
     }
 
     /**
-     * Answers an offer that is not fresh.
+     * Answers the offer of a repeated attempt, and tells the sender where to continue.
      *
      * @param chunk the number of the first missing chunk
      */
@@ -151,13 +154,13 @@ public sealed interface Frame {
      */
     record RetryLater(long transfer, String reason) implements Frame {}
 
-    /** RabbitMQ of the receiving device has confirmed the kanban. */
+    /** Reports that the receiving device's RabbitMQ has confirmed the kanban. */
     record Accepted(long sequence) implements Frame {}
 
     /**
      * Rejects a kanban or a transfer permanently. The sender remains responsible for the kanban.
      *
-     * @param sequence the number of the kanban or the transfer
+     * @param sequence the {@link KanbanMessage#sequence()} or {@link Offer#transfer()} that is rejected
      * @param reason the cause and the fix
      */
     record Refused(long sequence, String reason) implements Frame {}

@@ -39,7 +39,7 @@ final class FrameCodec {
     /** The magic number ("AION") in the greeting, which distinguishes this protocol from others. */
     private static final int MAGIC = 0x41494F4E;
 
-    /** The initial buffer size, which fits a frame with short strings. */
+    /** The initial buffer size in bytes, which fits a frame with short strings. */
     private static final int INITIAL_CAPACITY = 512;
 
     private FrameCodec() {}
@@ -145,7 +145,7 @@ final class FrameCodec {
         }
     }
 
-    /** Writes the optional field that version 3 added. */
+    /** Writes the process ID, an optional last field that version 3 added. An ID of 0 is omitted. */
     private static void writeProcessId(DataOutputStream out, long processId) throws IOException {
         if (processId != 0) {
             out.writeLong(processId);

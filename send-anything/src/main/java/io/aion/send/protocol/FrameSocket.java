@@ -29,11 +29,11 @@ public final class FrameSocket implements AutoCloseable {
     public static final int MAX_FRAME = KanbanLimits.GRPC.maxBytes() + 512 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(FrameSocket.class);
-    /** The number of heartbeats per idle timeout, which tolerates a late one. */
+    /** The number of heartbeats that are sent per idle timeout. With three, one late heartbeat does no harm. */
     private static final int HEARTBEATS = 3;
     /** The read buffer is small, because most connections are idle and file chunks bypass it. */
     private static final int BUFFER = 16 * 1024;
-    /** How long to wait for the peer to read the goodbye. */
+    /** How long to wait for the peer to read the final {@link Frame.Bye}. */
     private static final int LINGER_MILLIS = 1_000;
 
     private final Socket socket;
@@ -59,7 +59,7 @@ public final class FrameSocket implements AutoCloseable {
         out = socket.getOutputStream();
     }
 
-    /** Returns the peer's address and port, for messages. */
+    /** Returns the peer's address and port, for log and error messages. */
     public String remote() {
         return String.valueOf(socket.getRemoteSocketAddress()).replaceFirst("^.*/", "");
     }
@@ -156,7 +156,7 @@ public final class FrameSocket implements AutoCloseable {
         return receive(awaitFrame(SMALL_FRAME));
     }
 
-    /** Sends heartbeats until the socket is closed. */
+    /** Starts a background thread that sends heartbeats until the socket is closed. */
     public void keepAlive() {
         Thread.ofVirtual().name("heartbeat").start(() -> {
             try {
@@ -171,7 +171,10 @@ public final class FrameSocket implements AutoCloseable {
         });
     }
 
-    /** Sends a goodbye with the reason if possible, and closes the socket. Only the receiving thread may call this. */
+    /**
+     * Sends a {@link Frame.Bye} with the reason if possible, and closes the socket. Only the thread that receives
+     * frames may call this.
+     */
     public void close(String reason) {
         // Do not wait for the lock: its holder may be blocked by a peer that is not reading.
         if (!isClosed() && writeLock.tryLock()) {
@@ -190,7 +193,7 @@ public final class FrameSocket implements AutoCloseable {
 
     /**
      * Reads and discards input for a short time. Closing a socket with unread bytes resets the connection, and the
-     * other side might never see the goodbye.
+     * other side might never see the {@link Frame.Bye}.
      */
     private void discardRest() throws IOException {
         socket.setSoTimeout(LINGER_MILLIS);

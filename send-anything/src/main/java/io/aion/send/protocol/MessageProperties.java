@@ -33,7 +33,10 @@ public final class MessageProperties {
 
     private MessageProperties() {}
 
-    /** Packs the properties that are meaningful on another device. Omits the user ID and the expiration. */
+    /**
+     * Packs the properties that are meaningful on another device. Omits the user ID, the expiration, and the headers
+     * for delivery history and routing.
+     */
     public static Map<String, @Nullable Object> pack(AMQP.BasicProperties properties) {
         Map<String, @Nullable Object> packed = new LinkedHashMap<>();
         put(packed, CONTENT_TYPE, properties.getContentType());

@@ -9,8 +9,8 @@ import java.util.List;
 public final class OriginalProtocol {
 
     /**
-     * The ports on which aion-core receives kanban: its own port, and its Kubernetes node ports for the namespaces
-     * {@code default} and {@code prj} and for a master.
+     * The ports on which aion-core receives kanban. The first is the port of the process. The others are Kubernetes
+     * node ports: for the namespace {@code default}, for the namespace {@code prj}, and for a master device.
      */
     public static final List<Integer> PORTS = List.of(11_011, 30_100, 31_100, 32_100);
 
@@ -18,8 +18,8 @@ public final class OriginalProtocol {
     public static final int MAX_MESSAGE = 4 << 20;
 
     /**
-     * A probe that only this AION implements. It shows that a peer on aion-core's port also supports the native
-     * protocol.
+     * A gRPC method that this AION implements and aion-core does not. If a peer on aion-core's port answers the call,
+     * the peer also supports this AION's own protocol.
      */
     public static final MethodDescriptor<Empty, Empty> NOT_ORIGINAL = MethodDescriptor.<Empty, Empty>newBuilder()
             .setType(MethodDescriptor.MethodType.UNARY)

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the reverse connections, which other devices open so that this device can send to them. They serve devices that
- * have no address in services.yml, or can't be reached at it. {@link #hold} keeps a connection idle until a local
- * sender calls {@link #take} and greets the other device.
+ * Pools the reverse connections, which other devices open so that this device can send to them. They serve devices that
+ * have no address in services.yml, or can't be reached at that address. {@link #hold} keeps a connection idle until a
+ * local sender calls {@link #take} and greets the other device.
  *
  * <p>All connections under one device name must lead to the same process. A second device with that name is refused
  * until the first disconnects.
@@ -40,7 +40,7 @@ public final class ReverseConnections {
      * The maximum number of idle connections per device. One is normal, but dead ones linger after an address change.
      */
     private static final int MAX_IDLE_PER_DEVICE = 4;
-    /** Equals AMQP's limit for a queue name. */
+    /** The maximum length of a device name, which equals AMQP's limit for a queue name. */
     private static final int MAX_NAME_LENGTH = 255;
     /** The number of disconnected devices to remember, which equals the device limit of services.yml. */
     private static final int MAX_DISCONNECTED = 1_000;
@@ -68,6 +68,7 @@ public final class ReverseConnections {
             this.remote = remote;
         }
 
+        /** Forgets the closed sockets, and returns whether no open socket is left. */
         private boolean pruneAndCheckEmpty() {
             sockets.removeIf(FrameSocket::isClosed);
             return sockets.isEmpty();
@@ -96,7 +97,7 @@ public final class ReverseConnections {
      *
      * @param processId the random ID of the process that opened it
      * @param proven whether the device is authenticated
-     * @throws DeviceRefusedException if another device with that name is connected. This is logged
+     * @throws DeviceRefusedException if another device with that name is connected. The first such refusal is logged
      * @throws IOException if the connection ends while idle
      */
     public void hold(String device, long processId, boolean proven, FrameSocket socket)
@@ -233,10 +234,9 @@ public final class ReverseConnections {
     }
 
     /**
-     * Waits until the device has an idle connection.
+     * Waits until the device has an idle connection, up to the timeout.
      *
-     * @param timeout the timeout
-     * @param aborted ends the wait early, after a call of {@link #wake}
+     * @param aborted ends the wait early if it returns true. Call {@link #wake} to have it checked
      */
     public synchronized void await(String device, Duration timeout, BooleanSupplier aborted)
             throws InterruptedException {
@@ -251,8 +251,8 @@ public final class ReverseConnections {
     /**
      * Takes an idle connection to the device that the greeting names, and performs the handshake.
      *
-     * @param proven whether that device must be authenticated, because it has joined (been paired with) this one.
-     *     Unauthenticated connections under its name are then discarded
+     * @param proven whether to discard unauthenticated connections. Set it if the device has joined (been paired with)
+     *     this one
      * @param timeout the handshake timeout for each connection
      * @param onOpen receives the socket before the handshake, so that the caller can abort it
      * @return null if there is no connection
@@ -270,6 +270,7 @@ public final class ReverseConnections {
             onOpen.accept(reverse.socket());
             try {
                 reverse.socket().send(hello);
+                // The argument true marks the connection as a reverse one.
                 return DeviceConnection.fromAnswer(
                         reverse.socket(), reverse.answer().get(timeout.toMillis(), TimeUnit.MILLISECONDS), true);
             } catch (IOException e) {

@@ -6,13 +6,13 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Limits the sending rate to one device. Kanban (messages) have priority and wait only for other kanban. File transfers
- * share the remaining bandwidth, by taking turns to send a small portion, a slice.
+ * share the remaining bandwidth: they take turns to send a small portion of data, called a slice.
  */
 public final class Throttle {
 
     /** The number of slices per second. Small slices give each transfer frequent turns, and keep the link busy. */
     private static final int SLICES_PER_SECOND = 20;
-    /** The minimum slice in bytes. Smaller slices have too much overhead. */
+    /** Smaller slices would have too much overhead. */
     private static final int MIN_SLICE = 1_024;
 
     /**
@@ -26,7 +26,9 @@ public final class Throttle {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Bucket kanban = new Bucket();
-    /** Counts all bytes. Files wait for this bucket, and kanban only for their own. */
+    /**
+     * Counts the bytes of both kanban and files. Files wait for this bucket, whereas kanban wait for the kanban bucket.
+     */
     private final Bucket total = new Bucket();
     /** Bytes per second; 0 for no limit. */
     private volatile long limit;
@@ -137,8 +139,9 @@ public final class Throttle {
     }
 
     /**
-     * Waits until the bucket has no debt. Returns true if a file slice has reached {@link #MAX_FILE_WAIT_NANOS}
-     * instead. That slice is also charged to the kanban bucket, so that the overall limit holds.
+     * Waits until the bucket has no debt, and returns whether the wait timed out instead. Only a file slice can time
+     * out, after {@link #MAX_FILE_WAIT_NANOS}. The caller then charges the slice to the kanban bucket too, so that the
+     * overall limit holds.
      */
     private boolean await(Bucket bucket) {
         long start = System.nanoTime();

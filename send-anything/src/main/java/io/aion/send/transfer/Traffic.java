@@ -40,13 +40,19 @@ public final class Traffic {
         transfers.remove(transfer);
     }
 
-    /** Marks the outgoing transfers as interrupted. They stay listed until the next connection. */
+    /**
+     * Releases the threads that wait for the rate limit, and marks the outgoing transfers as interrupted. The transfers
+     * stay listed until the next connection.
+     */
     public void interrupt() {
         throttle.close();
         transfers.stream().filter(transfer -> transfer.identity().out()).forEach(Transfer::interrupt);
     }
 
-    /** Prepares for a new connection, on which the interrupted transfers are added again. */
+    /**
+     * Prepares for a new connection. Removes the interrupted outgoing transfers, which the sender adds again when it
+     * resumes them.
+     */
     public void connected() {
         clearOutgoing();
         throttle.open();
@@ -74,7 +80,7 @@ public final class Traffic {
         return slice;
     }
 
-    /** Counts received bytes. */
+    /** Adds to the count of received bytes. */
     public void received(long bytes) {
         received.add(bytes);
     }

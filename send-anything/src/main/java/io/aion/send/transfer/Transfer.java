@@ -8,20 +8,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress and cancellation state of one kanban's file transfer. The transferring thread updates the progress
- * without a lock or a clock.
+ * The progress and cancellation state of one kanban's file transfer. Updating the progress is cheap for the
+ * transferring thread: it takes no lock and reads no clock.
  */
 public final class Transfer {
 
     /**
      * The immutable facts of a transfer.
      *
-     * @param kanban the kanban's ID
      * @param flow the flow ID; empty if an older AION is sending
      * @param service the target microservice, or the sending one if the receiver derives the target from it
-     * @param number the instance number
      * @param out whether this device is the sender
-     * @param since the start time
      */
     public record Identity(String kanban, String flow, String service, int number, boolean out, Instant since) {}
 
@@ -55,7 +52,6 @@ public final class Transfer {
         bytes = byteCount;
     }
 
-    /** Returns the number of files. */
     public int files() {
         return files;
     }
@@ -108,14 +104,14 @@ public final class Transfer {
     /**
      * Registers a new attempt.
      *
-     * @param abort aborts the attempt with a reason, and returns false if it has already succeeded
+     * @param abort aborts the attempt with a reason, and returns false if the attempt has already succeeded
      */
     public synchronized void startAttempt(Predicate<String> abort) {
         abortAttempt = abort;
     }
 
     /**
-     * Cancels the transfer for an operator.
+     * Cancels the transfer at an operator's request.
      *
      * @return false if the other device already has all files
      */

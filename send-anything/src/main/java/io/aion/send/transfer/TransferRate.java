@@ -3,7 +3,7 @@ package io.aion.send.transfer;
 /** Computes a moving average of bytes per second. Only {@link #rate()} is thread-safe. */
 final class TransferRate {
 
-    /** Spans 5 s at one sample per second, which follows changes quickly but smooths over single chunks. */
+    /** At one sample per second, the window spans 5 s. That follows changes quickly, but smooths over single chunks. */
     private static final int SAMPLES = 6;
 
     private static final double NANOS = 1e9;

@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Transfers {
 
     /**
-     * Equals the device limit of services.yml. Unauthenticated peers can claim any name, so further names share one
-     * entry.
+     * The maximum number of tracked devices, which equals the device limit of services.yml. The limit is needed because
+     * unauthenticated peers can claim any name. All further names share one entry.
      */
     private static final int MAX_DEVICES = 1_000;
 

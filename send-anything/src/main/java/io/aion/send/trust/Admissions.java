@@ -21,9 +21,11 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Lets many devices join a master (the device that manages them) with one invitation. Its secret is part of their disk
- * image and may leak, so an operator must also admit each device that applies. The device then joins on its next
- * request. Applicants retry periodically, so only the invitation is stored on disk.
+ * Lets many devices join a master (the device that manages them) with one shared invitation.
+ *
+ * <p>The invitation's secret is part of the devices' disk image, and may leak. An operator must therefore also admit
+ * each device that applies. An admitted device joins on its next request. Only the invitation is stored on disk:
+ * applicants retry periodically, so they reappear after a restart.
  */
 public final class Admissions {
 
@@ -43,9 +45,10 @@ public final class Admissions {
     public record Applicant(String id, String host, String address, Instant asked, String name) {}
 
     /**
-     * The stored invitation.
+     * The invitation as it is stored in JSON.
      *
      * @param letters the secret
+     * @param until the expiry time
      * @param left how many more devices may join
      */
     private record Invitation(String letters, Instant until, int left) {}
@@ -126,7 +129,7 @@ public final class Admissions {
         Invitation invitation = read().filter(
                         stored -> isOpen() && knowsSecret.test(stored.letters()) && TrustedDevice.isName(host))
                 .orElseThrow(() -> new DeviceRefusedException("the invitation is wrong, replaced, used up or too old"));
-        // An applicant has a name once an operator has admitted it. It joins if that name is still free.
+        // An applicant has a name once an operator has admitted it. The applicant joins if that name is still free.
         if (waiting.remove(key) instanceof Applicant applicant
                 && !applicant.name().isEmpty()
                 && devices.findByName(applicant.name()).isEmpty()) {
@@ -140,7 +143,7 @@ public final class Admissions {
         return Optional.empty();
     }
 
-    /** Returns the 80-bit fingerprint of a key. */
+    /** Returns the 80-bit fingerprint of a key, as 20 hexadecimal digits. */
     static String id(String key) {
         return ContentHash.of(key.getBytes(StandardCharsets.US_ASCII)).substring(0, 20);
     }

@@ -9,8 +9,9 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts each device that proves its key in the TLS handshake. Trust is decided afterwards, so that a refused device
- * learns the reason. Certificate dates are ignored, because the clock of either device may be wrong.
+ * Accepts any device that proves possession of its private key in the TLS handshake. The caller decides afterwards
+ * whether to trust the key, so that it can tell a refused device the reason. Certificate dates are ignored, because the
+ * clock of either device may be wrong.
  */
 final class AnyKeyTrustManager extends X509ExtendedTrustManager {
 

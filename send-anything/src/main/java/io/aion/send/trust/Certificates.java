@@ -32,7 +32,7 @@ final class Certificates {
     private static final int FIRST_SHORT_YEAR = 1950;
     private static final int LAST_SHORT_YEAR = 2049;
     private static final int SERIAL_BITS = 64;
-    /** ecdsa-with-SHA256, 1.2.840.10045.4.3.2. */
+    /** The DER encoding of the algorithm identifier ecdsa-with-SHA256, OID 1.2.840.10045.4.3.2. */
     private static final byte[] ALGORITHM =
             der(SEQUENCE, new byte[] {6, 8, 0x2A, (byte) 0x86, 0x48, (byte) 0xCE, 0x3D, 4, 3, 2});
 
@@ -40,12 +40,7 @@ final class Certificates {
 
     private Certificates() {}
 
-    /**
-     * Creates a self-signed certificate for an elliptic-curve key pair.
-     *
-     * @param key the public key
-     * @param signer the private key
-     */
+    /** Creates a self-signed certificate for an elliptic-curve key pair. */
     static X509Certificate selfSigned(PublicKey key, PrivateKey signer, Instant from, Instant to)
             throws GeneralSecurityException {
         // The fields are: version (2 means v3), serial number, algorithm, issuer, validity, subject and public key.
@@ -76,7 +71,10 @@ final class Certificates {
         return der(twoDigitYear ? SHORT_DATE : LONG_DATE, text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Encodes tag, length and content in DER. A length of 128 or more is preceded by 0x80 plus its number of bytes. */
+    /**
+     * Encodes tag, length and content in DER. A length below 128 takes one byte. A larger length follows a byte that
+     * holds 0x80 plus the number of length bytes: 300 becomes {@code 82 01 2C}.
+     */
     private static byte[] der(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] part : parts) {

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * Pairs ("joins") this device with others, so that each trusts the key of the other. One device issues an invitation
  * code, which holds its address and a secret. The other device passes that code to {@link #join}.
  *
- * <p>An invitation can also be for many devices. Its secret may leak, so each device only applies with it, and joins
- * after an operator has admitted it.
+ * <p>A shared invitation is for many devices, and its secret may leak. A device that presents it therefore joins only
+ * after an operator has admitted that device.
  */
 public final class DeviceJoiner {
 
@@ -55,7 +55,7 @@ public final class DeviceJoiner {
         this.plainSockets = plainSockets;
     }
 
-    /** Returns the state of the invitation for many devices, including its applicants. */
+    /** Returns the state of the shared invitation, including its applicants. */
     public Admissions admissions() {
         return admissions;
     }
@@ -64,14 +64,14 @@ public final class DeviceJoiner {
      * Creates an invitation for one device.
      *
      * @param host the address at which the other device reaches this one
-     * @param allowed the microservices that it may send to
+     * @param allowed the microservices that the other device may send to
      * @return a code for {@link #join}
      */
     public String invite(String host, int port, Set<String> allowed) {
         return new JoinCode(host, port, invitations.add(allowed).letters()).toString();
     }
 
-    /** Replaces the invitation for many devices. The returned code includes the fingerprint of this device's key. */
+    /** Replaces the shared invitation. The returned code includes the fingerprint of this device's key. */
     public String inviteMany(String host, int port, int count, int days) throws IOException {
         return new JoinCode(host, port, admissions.invite(count, days)) + "+"
                 + Admissions.id(tls.key().id());
@@ -80,12 +80,12 @@ public final class DeviceJoiner {
     /**
      * Joins the device that issued the code.
      *
-     * @param allowed the microservices that it may send to
+     * @param allowed the microservices that the inviting device may send to
      * @throws IllegalArgumentException if the code is malformed
      * @throws IOException with a message for the operator, if joining fails
      */
     public TrustedDevice join(String text, Set<String> allowed) throws IOException {
-        // A code for many devices has the form CODE+FINGERPRINT.
+        // The code of a shared invitation has the form CODE+FINGERPRINT.
         String[] parts = text.strip().split("\\+", 2);
         JoinCode code = JoinCode.parse(parts[0]);
         try (TlsSocket socket =
@@ -114,6 +114,7 @@ public final class DeviceJoiner {
         proxy = httpProxy;
     }
 
+    /** Opens a TCP connection, through the proxy if one is set. */
     Socket connect(String host, int port, Duration timeout) throws IOException {
         return proxy instanceof HttpProxy httpProxy
                 ? httpProxy.tunnel(host, port, timeout)
@@ -122,7 +123,7 @@ public final class DeviceJoiner {
 
     /**
      * Runs the inviting side of a join. After success, closes all unencrypted connections, because a joined device must
-     * use TLS. Always returns empty: this connection carries no messages.
+     * use TLS. Always returns empty, because this connection carries no kanban.
      */
     Optional<AcceptedSocket> acceptJoin(TlsSocket accepted) {
         try (accepted) {

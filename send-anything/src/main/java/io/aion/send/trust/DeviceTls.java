@@ -26,9 +26,10 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the TLS 1.3 engines for connections between devices. It uses the BoringSSL bundled with gRPC, because AION
- * runs without the C2 compiler, which makes Java's AES 100 times slower. Without BoringSSL, it falls back to Java's
- * ChaCha20.
+ * Creates the TLS 1.3 engines for connections between devices.
+ *
+ * <p>The engines use the BoringSSL that is bundled with gRPC. Java's own AES is 100 times slower in AION, which runs
+ * without the C2 compiler. If BoringSSL is unavailable, the engines use Java's ChaCha20.
  */
 final class DeviceTls {
 
@@ -53,7 +54,7 @@ final class DeviceTls {
      */
     record Contexts(SslContext server, Map<String, SslContext> clients, long made) {
         void release() {
-            // Open connections hold their own references.
+            // Open connections are not affected, because each holds its own reference to its context.
             Stream.concat(Stream.of(server), clients.values().stream()).forEach(ReferenceCountUtil::release);
         }
     }
@@ -151,7 +152,8 @@ final class DeviceTls {
     private static SslContext context(SslContextBuilder builder, String... protocols) throws IOException {
         boolean openssl = OpenSsl.isAvailable();
         return builder.sslProvider(openssl ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK)
-                // The key store is only in memory, and the default type spends 0.1 s on password hashing.
+                // The key store exists only in memory. JKS avoids the 0.1 s that the default type spends on password
+                // hashing.
                 .keyStoreType("JKS")
                 .ciphers(openssl ? null : JAVA_CIPHERS)
                 .protocols("TLSv1.3")

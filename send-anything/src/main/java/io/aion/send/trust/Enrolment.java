@@ -10,8 +10,9 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Enrols a device cloned from a disk image as a worker. It keeps asking to join, with the invitation code from the
- * image, until the master admits it, and then adopts the assigned name.
+ * Enrols this device as a worker, if it was cloned from a disk image that contains an invitation code. The device keeps
+ * asking to join until the master (the device that will manage it) admits it. The device then adopts the name that the
+ * master has assigned.
  */
 public final class Enrolment implements AutoCloseable {
 
@@ -63,7 +64,10 @@ public final class Enrolment implements AutoCloseable {
         }
     }
 
-    /** Joins the master. The master is recorded last, so that an interrupted enrolment is repeated in full. */
+    /**
+     * Joins the master, and applies an empty services.yml with the assigned device name. The master is recorded last,
+     * so that an interrupted enrolment is repeated in full.
+     */
     private void join() throws IOException, InterruptedException {
         TrustedDevice master = sockets.joiner().join(invitation, Set.of());
         broker.apply(

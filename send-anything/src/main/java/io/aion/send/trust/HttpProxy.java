@@ -17,8 +17,8 @@ import javax.net.ssl.SSLSocketFactory;
 import org.springframework.util.StringUtils;
 
 /**
- * A client for an HTTP proxy, which opens tunnels with CONNECT (RFC 9110) and sends GET requests. The JDK's client is
- * not used, because by default it does not send a password with CONNECT.
+ * A client for an HTTP proxy, which opens tunnels with CONNECT (RFC 9110) and sends GET requests. The JDK's HTTP client
+ * is not used, because by default it sends no password with CONNECT.
  */
 public final class HttpProxy implements HeartbeatProxy {
 
@@ -28,6 +28,7 @@ public final class HttpProxy implements HeartbeatProxy {
 
     private final String host;
     private final int port;
+    /** The complete Proxy-Authorization header line, or an empty string if the URL has no credentials. */
     private final String authorization;
 
     /**
@@ -86,6 +87,7 @@ public final class HttpProxy implements HeartbeatProxy {
             throw new IllegalArgumentException("not a URL of HTTP");
         }
         boolean secure = url.getScheme().equalsIgnoreCase("https");
+        // Remove the brackets around an IPv6 address.
         String name = url.getHost().replaceAll("[\\[\\]]", "");
         int tlsPort = url.getPort() < 0 ? 443 : url.getPort();
         String authority = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
@@ -115,8 +117,8 @@ public final class HttpProxy implements HeartbeatProxy {
     }
 
     /**
-     * Reads the response header and returns its status line. Reads single bytes, because the following data belongs to
-     * TLS.
+     * Reads the response header and returns its status line. Reads one byte at a time, so that it consumes none of the
+     * TLS data that follows in a tunnel.
      */
     private static String readStatusLine(InputStream in) throws IOException {
         StringBuilder head = new StringBuilder();

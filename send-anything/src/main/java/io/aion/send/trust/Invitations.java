@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /** Holds the single-use codes with which other devices may join. */
 final class Invitations {
 
-    /** A code stays valid long enough to walk to the other device. */
+    /** A code stays valid long enough for an operator to walk to the other device. */
     static final Duration VALIDITY = Duration.ofHours(1);
     /** The maximum number of open codes. The oldest is dropped first. */
     private static final int MAX_OPEN = 100;
@@ -21,7 +21,6 @@ final class Invitations {
     /**
      * An open invitation.
      *
-     * @param letters the secret
      * @param allowed the microservices that the joining device may send to
      * @param until the expiry time on the monotonic clock
      */
@@ -51,7 +50,9 @@ final class Invitations {
         return invitation;
     }
 
-    /** Returns the invitation that matches a device's proof. A proof without a match counts as a failed attempt. */
+    /**
+     * Returns the open invitation whose secret a device has proved to know. If there is none, counts a failed attempt.
+     */
     synchronized Optional<Invitation> find(Predicate<String> knowsSecret) {
         long now = nanos.getAsLong();
         open.removeIf(invitation -> invitation.until() - now <= 0);

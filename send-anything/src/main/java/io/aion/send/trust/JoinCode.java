@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * The code that an operator copies from one device to another in order to join them.
  *
  * @param host the inviting device's address. It is only a hint, because the secret authenticates the device
- * @param letters the secret of 80 random bits, five per letter. It resists brute force, even after an observed
+ * @param letters 16 characters that encode 80 random bits. That resists brute force, even by someone who has observed a
  *     handshake
  */
 record JoinCode(String host, int port, String letters) {
@@ -61,7 +61,7 @@ record JoinCode(String host, int port, String letters) {
         return new JoinCode(matcher.group(1).replaceAll("[\\[\\]]", ""), port, letters);
     }
 
-    /** Formats the code for display. */
+    /** Formats the code for display, with a dash after every fourth character of the secret. */
     @Override
     public String toString() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port + "/"

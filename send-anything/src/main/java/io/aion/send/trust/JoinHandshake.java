@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The handshake by which two devices come to trust each other. One has issued an invitation code, and the other joins
- * with it. After TLS has proved both keys, each side proves that it knows the code's secret, with a MAC over both keys
- * and names. A man in the middle has different keys, and so cannot reuse a proof.
+ * The handshake by which two devices come to trust each other. One device has issued an invitation code, and the other
+ * joins with it.
+ *
+ * <p>First, TLS authenticates both public keys. Each side then proves that it knows the code's secret, by sending a MAC
+ * over both keys and both names. A man in the middle has different keys, and so cannot reuse a proof.
  *
  * @param key this device's public key
  * @param name this device's name
@@ -57,10 +59,11 @@ record JoinHandshake(String key, String name, TrustedDevices devices) {
                 Optional<TrustedDevice> admitted = admissions.handleRequest(
                         transcript.joiningKey(),
                         transcript.joiningName().substring(1),
+                        // Reduce "host/address:port" to the address.
                         peer.getRemoteSocketAddress().toString().replaceAll("^.*/|:\\d+$", ""),
                         secret -> transcript.verifies(proof, secret, "joins"));
-                // An empty string means no refusal. The assigned name follows, and is empty until an operator admits
-                // the device.
+                // The first string is the reason for a refusal, which is empty here. The second is the assigned name,
+                // which is empty until an operator admits the device.
                 out.writeUTF("");
                 out.writeUTF(admitted.map(TrustedDevice::name).orElse(""));
                 return admitted;
@@ -80,6 +83,7 @@ record JoinHandshake(String key, String name, TrustedDevices devices) {
                     transcript.joiningKey(),
                     name,
                     invitation.get().allowed());
+            // An empty string means no refusal.
             out.writeUTF("");
             out.write(transcript.proof(invitation.get().letters(), "invites"));
             return Optional.of(joined);
@@ -114,9 +118,10 @@ record JoinHandshake(String key, String name, TrustedDevices devices) {
     }
 
     /**
-     * Runs the joining side with an invitation for many devices. Anyone with the disk image knows the secret, so the
-     * master is verified by its key.
+     * Runs the joining side with a shared invitation, which is for many devices. Anyone with their disk image knows the
+     * secret, so this device verifies the inviting device (the master) by its key instead.
      *
+     * @param masterId the fingerprint of the master's key, from the invitation code
      * @return the master, including the name that it has assigned to this device
      * @throws DeviceRefusedException if this device is refused, or is still waiting for admission
      */

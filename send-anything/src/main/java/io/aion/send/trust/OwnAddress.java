@@ -16,7 +16,10 @@ public final class OwnAddress {
 
     private OwnAddress() {}
 
-    /** Returns the listening address. For a wildcard, returns the address of an external interface, preferring IPv4. */
+    /**
+     * Returns the listening address, unless it is a wildcard. For a wildcard, returns the address of an external
+     * interface, preferring IPv4, or 127.0.0.1 if there is none.
+     */
     public static String guess(InetAddress listening) throws IOException {
         return listening.isAnyLocalAddress()
                 ? NetworkInterface.networkInterfaces()

@@ -16,8 +16,9 @@ final class PlainSockets {
     }
 
     /**
-     * Closes all of them when a device joins (pairs its key with this device), because any may belong to that device or
-     * to an impostor. Devices that have not joined reconnect automatically.
+     * Closes all unencrypted connections. Call this when a device joins (pairs its key with this device), because any
+     * of these connections may belong to that device or to an impostor. Devices that have not joined reconnect
+     * automatically.
      */
     void closeAll() {
         open.removeIf(socket -> {

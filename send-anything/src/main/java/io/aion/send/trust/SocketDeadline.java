@@ -6,7 +6,10 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Closes a socket after a time. A read timeout does not stop a peer that sends a byte now and then. */
+/**
+ * Closes a socket after a fixed time, unless it is cancelled first. A read timeout would not be enough, because a peer
+ * can avoid it by sending a byte now and then.
+ */
 public final class SocketDeadline implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketDeadline.class);

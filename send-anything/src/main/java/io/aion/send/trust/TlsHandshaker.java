@@ -29,8 +29,10 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> closed) {
         }
     }
 
+    /** Performs the client's handshake for an ALPN protocol, on a connected socket. */
     TlsSocket dial(Socket tcp, Duration timeout, String protocol) throws IOException {
-        // Create the engine last, because only closing the socket frees its native memory.
+        // Get the streams before creating the engine. If getting them failed afterwards, nothing would free the
+        // engine's native memory.
         TlsSocket socket =
                 new TlsSocket(tcp, tcp.getInputStream(), tcp.getOutputStream(), tls.client(protocol), closed);
         try (SocketDeadline deadline = new SocketDeadline(tcp, timeout)) {

@@ -17,9 +17,11 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 
 /**
- * A blocking TLS socket on top of an {@code SSLEngine}, the only form in which Netty offers BoringSSL. Unlike an
- * {@code SSLSocket}, it closes immediately, even while a write is blocked. Closing without a TLS alert is safe, because
- * frames have a length and each kanban is acknowledged.
+ * A blocking TLS socket on top of an {@code SSLEngine}, because Netty offers BoringSSL only as an engine.
+ *
+ * <p>Unlike an {@code SSLSocket}, this socket closes immediately, even while a write is blocked. It sends no TLS
+ * close_notify alert then. Truncated data is still detected, because each frame has a length and each kanban is
+ * acknowledged.
  */
 final class TlsSocket extends SocketWrapper {
 
@@ -68,7 +70,8 @@ final class TlsSocket extends SocketWrapper {
                 advanceHandshake(next);
                 continue;
             }
-            // Unwrap even without new input: the engine may have buffered bytes before its delegated task.
+            // Unwrap even without new input: the engine may still hold bytes that it read before it ran a delegated
+            // task.
             Status status = engine.unwrap(netIn, appIn.clear()).getStatus();
             appIn.flip();
             boolean needsInput = status == Status.BUFFER_UNDERFLOW && engine.getHandshakeStatus() == next;
@@ -152,7 +155,7 @@ final class TlsSocket extends SocketWrapper {
                     return -1;
                 }
                 HandshakeStatus next = engine.getHandshakeStatus();
-                // Handle a TLS key update. If another thread is writing, that thread sends the response.
+                // Handle a TLS key update. If another thread is writing, leave the response to that thread.
                 if (next == HandshakeStatus.NEED_TASK || next == HandshakeStatus.NEED_WRAP && writeLock.tryLock()) {
                     try {
                         advanceHandshake(next);
@@ -171,6 +174,7 @@ final class TlsSocket extends SocketWrapper {
         }
     }
 
+    /** Sends the engine's pending handshake data, or runs its delegated tasks. */
     private void advanceHandshake(HandshakeStatus next) throws IOException {
         if (next == HandshakeStatus.NEED_WRAP) {
             encrypt(EMPTY);

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another device that this device has joined.
+ * Another device that this device trusts, by its public key.
  *
- * @param name the local name of the other device
- * @param key its public key, in the format of {@link DeviceKey#id()}
- * @param knownAs the name by which it knows this device
- * @param allowed the microservices that it may send to, or {@link io.aion.send.plan.Permits#ALL}
- * @param seen when it was last connected, by this device's clock; null if never
+ * @param name the name by which this device knows the other device
+ * @param key the other device's public key, in the format of {@link DeviceKey#id()}
+ * @param knownAs the name by which the other device knows this device
+ * @param allowed the microservices that the other device may send to, or {@link io.aion.send.plan.Permits#ALL}
+ * @param seen when the other device was last connected, by this device's clock; null if never
  */
 public record TrustedDevice(
         String name,

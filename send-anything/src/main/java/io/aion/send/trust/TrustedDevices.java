@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * {@code publicKey} is in services.yml.
  *
  * <p>The joined devices are stored in a file. It has a format line, and then one tab-separated line per device: its
- * name, its key, its name for this device, the last-seen time, and the allowed microservices. The file is replaced
- * atomically, so it survives a power cut.
+ * name, its key, the name by which it knows this device, the last-seen time, and the allowed microservices. The file is
+ * replaced atomically, so it survives a power cut.
  */
 public final class TrustedDevices implements JoinedDevices {
 
@@ -42,8 +42,8 @@ public final class TrustedDevices implements JoinedDevices {
     /** Equals the device limit of services.yml. */
     private static final int MAX_DEVICES = 1_000;
     /**
-     * The interval at which last-seen times are written, to limit flash wear. A device that was not seen for longer
-     * than this is written at once.
+     * The interval at which last-seen times are written, to limit flash wear. They are written at once if a device
+     * appears for the first time, or after a longer absence than this.
      */
     private static final Duration LAST_SEEN_RESOLUTION = Duration.ofHours(1);
 
@@ -59,7 +59,10 @@ public final class TrustedDevices implements JoinedDevices {
     /** The entries of {@code devices} in services.yml. */
     private Collection<Device> configured = List.of();
 
-    /** The entries that have a {@code publicKey}. A joined device with the same name takes precedence. */
+    /**
+     * The devices that have a {@code publicKey} in services.yml, by name. A joined device with the same name takes
+     * precedence.
+     */
     private volatile Map<String, TrustedDevice> configuredKeys = Map.of();
 
     /** Loads the file if it exists. If it is corrupt, logs an error and trusts none of its devices. */
@@ -180,7 +183,7 @@ public final class TrustedDevices implements JoinedDevices {
      * Trusts a device. If its key is already trusted, the device is renamed and keeps its permissions.
      *
      * @param knownAs the name by which that device knows this one
-     * @param allowed additional microservices that it may send to
+     * @param allowed additional microservices that the device may send to
      */
     public synchronized TrustedDevice trust(String name, String key, String knownAs, Set<String> allowed)
             throws IOException {

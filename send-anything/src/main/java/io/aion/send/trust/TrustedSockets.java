@@ -29,7 +29,10 @@ import java.util.function.Supplier;
  */
 public final class TrustedSockets implements DeviceSockets, AutoCloseable {
 
-    /** The first byte of a TLS connection. An unencrypted frame starts with 0, the high byte of its length. */
+    /**
+     * The first byte of a TLS connection. An unencrypted connection starts with 0, the high byte of the first frame's
+     * length.
+     */
     private static final int TLS_FIRST_BYTE = 0x16;
     /** Limits concurrent handshakes, each of which takes up to 250 kB of memory. */
     private static final int MAX_HANDSHAKES = 32;
@@ -44,7 +47,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private final MasterChoice masterChoice;
     private final DeviceJoiner joiner;
     private final PendingHandshakes handshakes = new PendingHandshakes(MAX_HANDSHAKES);
-    /** Silent connections are counted separately, so that they cannot evict a real handshake. */
+    /** Connections that have sent nothing yet are counted separately, so that they cannot evict a real handshake. */
     private final PendingHandshakes silent = new PendingHandshakes(MAX_SILENT);
 
     /** The authenticated connections, each with the name of the other device. */
@@ -73,8 +76,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     /**
-     * Uses the proxy for joining and for reaching the master. Other workers are usually nearby, and are reached
-     * directly.
+     * Uses the proxy for joining and for reaching the master. Connections to other devices stay direct, because those
+     * devices are usually nearby.
      */
     public void useProxy(HttpProxy proxy) {
         joiner.useProxy(proxy);
@@ -85,7 +88,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         return joiner;
     }
 
-    /** Returns the setting for which device may manage this one. */
+    /** Returns the setting that says which device, if any, is this device's master. */
     public MasterChoice masterChoice() {
         return masterChoice;
     }
@@ -112,9 +115,9 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     /**
-     * Removes a device and closes its connections.
+     * Removes a joined device, and closes its connections unless services.yml still has its key.
      *
-     * @return whether it was trusted
+     * @return whether the device had joined
      */
     public boolean remove(String device) throws IOException {
         masterChoice.forget(device);
@@ -142,7 +145,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                 }
                 return socket;
             }
-            // A plain IOException lets the caller fall back to aion-core's protocol.
+            // An IOException that is not a refusal lets the caller fall back to aion-core's protocol.
             throw new IOException("the devices have not joined; " + ConnectionFaults.HOW_TO_JOIN);
         }
         return connect(device, host, port, timeout, DeviceTls.DEVICE);
@@ -227,8 +230,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     /**
-     * Returns an error if TLS is required but cannot be set up, or else an empty string. Setting TLS up here also
-     * spares the first connection the wait.
+     * Returns an error if TLS is required but cannot be set up, or else an empty string. Setting TLS up is slow, so
+     * doing it here also speeds up the first connection.
      */
     @Override
     public String refusalToListen(InetAddress address) {
@@ -256,8 +259,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     /**
-     * Tells TLS from plain text by the first byte, and authenticates a TLS peer. Returns empty if the peer closed the
-     * connection without sending, or only came to join.
+     * Detects TLS or plain text by the first byte, and authenticates a TLS peer. Returns empty if the peer closed the
+     * connection without sending anything, or connected only to join.
      */
     private Optional<AcceptedSocket> handshake(Socket socket, Duration timeout) throws IOException {
         silent.add(socket);
