@@ -16,7 +16,7 @@ final class AddressVariables {
      * Returns the variables by name.
      *
      * @param kanbanAddr the address of status-kanban's gRPC gateway
-     * @param kanbanUrl the URL of status-kanban's HTTP API, for static kanban
+     * @param kanbanUrl the URL of status-kanban's HTTP API, for static kanban (retained values)
      * @param environment the environment of this process, whose OpenTelemetry variables are passed on
      */
     static Map<String, String> of(

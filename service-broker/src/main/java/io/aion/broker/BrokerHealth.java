@@ -6,8 +6,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Reports readiness. An active service broker is ready if RabbitMQ is reachable and requests are routed to it. A
- * standby is ready if it knows the leader.
+ * Reports the readiness of this service broker. The leader is ready if RabbitMQ is reachable and Kubernetes routes
+ * requests to the leader. A standby is ready if it knows which service broker is the leader.
  */
 final class BrokerHealth implements HealthIndicator {
 

@@ -40,7 +40,7 @@ final class BrokerMeters implements MeterSource {
     public void refresh() {
         List<InstanceView> views = reconciler.instances();
         states = views.stream().collect(Collectors.groupingBy(InstanceView::state, Collectors.counting()));
-        // With `multiple`, all copies of an instance share one time series.
+        // With `multiple: yes`, an instance runs as several copies. They share one time series.
         samples = views.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         BrokerMeters::instance, InstanceSample::of, InstanceSample::merge));

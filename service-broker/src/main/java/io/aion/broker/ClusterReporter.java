@@ -35,9 +35,14 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 
 /**
- * Reports health alerts and each applied or rejected services.yml as Kubernetes Events. It leaves a notice for the
- * operator when Kubernetes has restarted a pod or moved AION to another node. It also notifies the person on call when
- * the send-anything service, which normally sends such notifications, is itself down.
+ * Reports on AION when it runs in a Kubernetes cluster.
+ *
+ * <ul>
+ *   <li>Health alerts, and each applied or rejected services.yml, become Kubernetes Events.
+ *   <li>The operator gets a notice when Kubernetes has restarted a pod, or has moved AION to another node.
+ *   <li>The person on call is notified when the send-anything service is down. That service normally sends such
+ *     notifications itself.
+ * </ul>
  */
 @ConditionalOnExpression("'${aion.service-broker.health-url:}' != ''")
 final class ClusterReporter implements AutoCloseable {
@@ -46,8 +51,8 @@ final class ClusterReporter implements AutoCloseable {
     private static final int INTERVAL_SECONDS = 10;
 
     /**
-     * How far back restarts are reported. This is well below the hour for which the notice of a restart is kept, so the
-     * same restart never gets a second notice.
+     * How far back restarts are reported. A notice is kept for an hour, which is much longer. It therefore still exists
+     * whenever its restart is seen again, and is not written twice.
      */
     private static final Duration RESTART_WINDOW = Duration.ofMinutes(20);
 
@@ -101,8 +106,8 @@ final class ClusterReporter implements AutoCloseable {
     }
 
     /**
-     * Reports a rejected file as an Event. It is not a health alert, because the sender got the error and the device is
-     * unchanged.
+     * Reports a rejected services.yml as a warning Event. A rejection raises no health alert, because the client got
+     * the error and the device is unchanged.
      */
     @EventListener
     void refused(FileController.Refused refused) {
@@ -154,7 +159,7 @@ final class ClusterReporter implements AutoCloseable {
         });
     }
 
-    /** Leaves a notice if AION has moved to another node with its volume claim, as after a drain or a failover. */
+    /** Writes a notice if AION now runs on another node than before, as after a node drain or a failover. */
     private void noteMove() throws IOException {
         String before = lastNode.read();
         if (!before.equals(node)) {

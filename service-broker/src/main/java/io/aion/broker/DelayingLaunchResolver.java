@@ -17,12 +17,12 @@ import java.util.function.Function;
 /**
  * Wraps a {@link LaunchResolver}, and delays the start of an instance in two cases.
  *
- * <p>A user's program can't read batches, which are messages that contain many kanban. It waits while its queue is
- * marked as possibly holding batches, until AION has unpacked them.
+ * <p>First, a batch is a message that contains many kanban, and a user's program can't read batches. If the instance's
+ * queue may hold batches, the start waits until AION has unpacked them.
  *
- * <p>A microservice with {@code traced: yes} writes to intermediate queues ({@link Bridges}), from which AION forwards
- * each message to its real queue and to the kanban log. It waits until these queues exist, because RabbitMQ drops
- * messages to a missing queue.
+ * <p>Second, a microservice with {@code traced: yes} writes to intermediate queues ({@link Bridges}), from which AION
+ * forwards each message to its real queue and to the kanban log. The start waits until the intermediate queues exist,
+ * because RabbitMQ drops messages to a missing queue.
  *
  * @param notYet returns why the intermediate queues are not ready, or empty if they are
  */
@@ -34,6 +34,7 @@ record DelayingLaunchResolver(
     public ResolvedLaunch resolve(ServicesFile file, Microservice service, int number) {
         ResolvedLaunch resolved = launches.resolve(file, service, number);
         if (resolved.launch().isPresent() && service.hasQueue() && !service.takesBatches()) {
+            // Empty until AION has read the queues from RabbitMQ.
             Optional<Set<String>> marked = batches.marked();
             if (marked.isEmpty()) {
                 return ResolvedLaunch.notReady(

@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /**
- * Configures how the files that accompany {@code services.yml} are uploaded and installed in its folder. On Kubernetes,
- * it also exposes the web pages that services.yml defines, through Kubernetes Services.
+ * Configures the upload of the files that accompany {@code services.yml}, and their installation in its folder. On
+ * Kubernetes, this class also exposes the web pages that services.yml defines, through Kubernetes Services.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(FolderApply.class)

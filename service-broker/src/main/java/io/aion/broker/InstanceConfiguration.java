@@ -65,8 +65,8 @@ import org.springframework.context.annotation.Configuration;
 class InstanceConfiguration {
 
     /**
-     * Creates the runtime. It must be created first, because the local runtime locks AION's home against a second
-     * service broker.
+     * Creates the runtime. This bean must be created first, because the local runtime locks AION's home folder against
+     * a second service broker.
      */
     @Bean
     InstanceRuntime instanceRuntime(
@@ -103,11 +103,12 @@ class InstanceConfiguration {
                 topology::microserviceUrl,
                 AddressVariables.of(aion, properties.kanbanAddr(), properties.kanbanUrl(), System.getenv()),
                 (service, number, all) -> {
-                    // Replace the output queues of a microservice that has the setting `traced` with bridges, queues
-                    // that also log each message.
+                    // For a microservice with `traced: yes`, replace the names of its output queues with those of
+                    // bridges. A bridge is an intermediate queue from which AION logs and forwards each message.
                     Map<String, String> overrides = new HashMap<>(
                             Bridges.of(rabbit, service, number, all).names());
-                    // The version changes with the instance's files, which restarts the instance so that it reads them.
+                    // When the instance's files change, so does this variable. That restarts the instance, which then
+                    // reads the new files.
                     delivered.version(NamedFiles.of(service)).ifPresent(id -> overrides.put("AION_FILES_VERSION", id));
                     return overrides;
                 });
@@ -181,8 +182,8 @@ class InstanceConfiguration {
             DesiredFile file,
             Leadership leadership,
             Clock clock) {
-        // RabbitQueues must wake the reconciler but is created before it, so this callback is set afterwards. The -1
-        // below stands for an unknown queue length.
+        // RabbitQueues must wake the reconciler, but is created before the reconciler. The callback is therefore set
+        // afterwards.
         AtomicReference<Runnable> wake = new AtomicReference<>(() -> {});
         InstanceReconciler reconciler = new InstanceReconciler(
                 () -> file.known() ? Optional.of(file.current()) : Optional.empty(),
@@ -196,6 +197,7 @@ class InstanceConfiguration {
                         address,
                         clock,
                         notYetReadable(properties, topology),
+                        // -1 stands for an unknown queue length.
                         queue -> topology.queue(queue).map(QueueState::messages).orElse(-1L),
                         () -> Objects.requireNonNull(wake.get()).run()),
                 new StateHandover(home.data()),
@@ -215,8 +217,9 @@ class InstanceConfiguration {
     }
 
     /**
-     * Returns the test for queues whose instance must not start yet. A local process also waits while its queue is new,
-     * because a crash of RabbitMQ can empty a queue that was just declared. A pod takes long enough to start anyway.
+     * Returns a predicate that is true for a queue whose instance must not start yet, because the queue is not
+     * declared. A local process also waits while its queue is new, because a crash of RabbitMQ can empty a queue that
+     * was just declared. A pod needs no such delay, because it starts slowly anyway.
      */
     private static Predicate<String> notYetReadable(ServiceBrokerProperties properties, TopologyReconciler topology) {
         return switch (properties.runtime()) {
@@ -235,8 +238,9 @@ class InstanceConfiguration {
     }
 
     /**
-     * Polls the status-kanban service for queues whose consumer makes no progress, and reports them to the reconciler,
-     * the spills, and the handler of backlogs that a route change can't wait for ({@code bypassed}).
+     * Polls the status-kanban service for stuck queues, whose consumer makes no progress. Three components get the
+     * result: the instance reconciler, the spills, and {@code topology.bypassed()}. The last one empties a stuck queue
+     * if a route change would otherwise wait for it.
      */
     @Bean(initMethod = "start")
     StuckQueuePoller stuckQueuePoller(

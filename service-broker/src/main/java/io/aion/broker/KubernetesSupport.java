@@ -58,12 +58,14 @@ public interface KubernetesSupport extends AutoCloseable {
     /** Creates a finder for the pods of AION's own services. It sends no request until it is used. */
     PodFinder podFinder();
 
-    /** Maintains the Services of user pages while this service broker is active. */
+    /**
+     * Exposes the web pages that services.yml defines through Kubernetes Services, while this service broker is active.
+     */
     PublishedPorts publish(DesiredState file, Leadership leadership);
 
     /**
-     * Returns the restarts by liveness probes after the given time, by instance or AION service. Throws if the cluster
-     * does not respond.
+     * Returns when Kubernetes restarted containers for a failed liveness probe, by the name of the instance or AION
+     * service. Includes only restarts after the given time. Throws if the cluster does not respond.
      */
     Map<String, Instant> livenessRestarts(Instant after);
 

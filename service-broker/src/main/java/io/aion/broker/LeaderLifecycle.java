@@ -56,6 +56,7 @@ final class LeaderLifecycle implements SmartLifecycle {
         topology.wake();
         namedQueues.wake();
         instances.wake();
+        // acts() is true while this service broker is the leader.
         if (leadership.acts()) {
             file.storeRevision();
         } else {

@@ -11,13 +11,13 @@ import java.net.InetSocketAddress;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Configures the support for aion-core's aionctl and workers. */
+/** Configures the support for the aionctl and the worker devices of aion-core, the original AION. */
 @Configuration(proxyBeanMethods = false)
 class OriginalToolsConfiguration {
 
     /**
-     * Exists even while the port is closed, so that a {@code targetNode} that names an aion-core worker keeps its
-     * meaning.
+     * Creates the registry of aion-core workers, even if their gRPC port is closed. That way, a {@code targetNode} in
+     * services.yml that names such a worker keeps its meaning.
      */
     @Bean
     OriginalWorkers originalWorkers(DesiredFile file, FleetStore store) {
@@ -25,8 +25,8 @@ class OriginalToolsConfiguration {
     }
 
     /**
-     * Starts the gRPC server, if configured. The return type is generic, so that Spring otherwise loads no gRPC
-     * classes.
+     * Starts the gRPC server, if an address is configured. The return type is only {@link AutoCloseable}, so that
+     * Spring loads no gRPC classes when the server is off.
      */
     @Bean
     AutoCloseable originalServer(

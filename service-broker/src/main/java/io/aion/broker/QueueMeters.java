@@ -15,7 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes meters for the queues that services.yml names. Only the active service broker has them. */
+/**
+ * Publishes meters for the queues that services.yml names in {@code env}. Only the active service broker has these
+ * meters.
+ */
 final class QueueMeters implements MeterSource {
 
     private final NamedQueuesReconciler reconciler;

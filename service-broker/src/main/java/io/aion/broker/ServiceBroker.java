@@ -19,10 +19,10 @@ public class ServiceBroker {
     static SpringApplicationBuilder application() {
         return ServiceProgram.of(ServiceBroker.class, "service-broker")
                 .properties(
-                        // Fabric8 logs a stack trace for each failed attempt. AION's own election code logs what
-                        // matters.
+                        // Fabric8 logs a stack trace for each failed election attempt. AION's own election code already
+                        // logs the relevant failures.
                         "logging.level.io.fabric8.kubernetes.client.extended.leaderelection=off",
-                        // The variable names are those of aion-core.
+                        // The environment variables have the same names as in aion-core, the original AION.
                         "aion.service-broker.kubernetes.repository-prefix=${REPOSITORY_PREFIX:latonaio}",
                         "aion.service-broker.kubernetes.registry-secret=${REGISTRY_SECRET:dockerhub}");
     }

@@ -122,7 +122,10 @@ public class ServiceBrokerConfiguration {
         return KubernetesSupport.open(properties, clock);
     }
 
-    /** Allows reading output without the token. The request is a POST only to carry the reader's position. */
+    /**
+     * Allows reading the output of microservices without the API token. A POST normally needs the token, but this
+     * request is a POST only to carry the reader's position.
+     */
     @Bean
     OpenPath outputPath() {
         return new OpenPath("/api/output/");
@@ -218,7 +221,7 @@ public class ServiceBrokerConfiguration {
                 split -> warnings(split, properties, topology, launches),
                 leadership::acts,
                 clock);
-        // A new file that reroutes messages takes effect only once the old path is empty.
+        // A new services.yml that reroutes messages takes effect only once the queues of the old route are empty.
         topology.watchPendingFile(file, () -> RulesRevision.isInEffect(properties.kanbanUrl(), home));
         file.onChange(topology::setDesired);
         if (file.known()) {
@@ -311,7 +314,7 @@ public class ServiceBrokerConfiguration {
 
     /**
      * Contributes to readiness but not to liveness. A restart would not help: the service broker reconnects to RabbitMQ
-     * by itself, and messages flow without the service broker.
+     * by itself, and messages keep flowing in the meantime.
      */
     @Bean
     HealthIndicator serviceBrokerHealthIndicator(TopologyReconciler topology, Leadership leadership) {
@@ -319,7 +322,8 @@ public class ServiceBrokerConfiguration {
     }
 
     /**
-     * Checks a valid file against the current state: the free disk space, messages without a consumer, and the runtime.
+     * Returns the warnings that a valid services.yml causes in the current state. They concern the free disk space,
+     * messages that would be left without a consumer, and the runtime.
      */
     private static List<Fault> warnings(
             SplitFile split, ServiceBrokerProperties properties, TopologyReconciler topology, LaunchResolver launches) {

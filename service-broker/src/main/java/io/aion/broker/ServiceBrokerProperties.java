@@ -14,15 +14,16 @@ import org.springframework.util.unit.DataSize;
  *
  * @param resync how often the service broker compares RabbitMQ and the instances with services.yml, in case it has
  *     missed an event. A comparison takes far less than the default of 2 s, even with 1,000 services. After 15
- *     comparisons without work, it polls RabbitMQ half as often, and only every seventh poll reads the routes
+ *     comparisons that find nothing to do, the service broker polls RabbitMQ half as often, and reads the routes only
+ *     in every seventh poll
  * @param drainQuiet how long a removed queue must be empty and without a consumer before the service broker deletes it.
  *     The default is twice the interval at which RabbitMQ updates its counts
  * @param newQueuePause how long nothing is routed to a new quorum queue; 0 turns the pause off. If RabbitMQ 4.3 is
  *     killed within about one second of a queue's declaration, the queue can come back empty, and confirmed kanban
  *     (messages) are lost
  * @param hintFor how long an instance must run before its hints are turned off. A hint is an extra copy of a kanban,
- *     which tells the service broker to start the instance. Hints cost RabbitMQ work, but turning them off does not pay
- *     for a shorter run
+ *     which tells the service broker to start the instance. Hints put load on RabbitMQ, but for a short run, turning
+ *     them off and on again costs more than it saves
  * @param namedQueuesResync how often the service broker checks the virtual hosts, users and queues that services.yml
  *     names in {@code env}. The interval is long, because a check takes about ten requests and only finds objects that
  *     somebody has deleted by hand
@@ -30,9 +31,9 @@ import org.springframework.util.unit.DataSize;
  * @param revisions number of versions of services.yml to keep. The default of 20 covers about a day of changes, and
  *     takes at most 20 MB
  * @param rolloutStep minimum time for which a master watches each step of a roll-out to its workers. A step with few
- *     kanban takes up to five times as long, and a step with none may keep waiting. 0 sends each change to all workers
- *     at once, without evaluating it. The default is long enough for a restart to settle, and for a halved throughput
- *     to show
+ *     kanban takes up to five times as long, and a step without any kanban may keep waiting. 0 sends each change to all
+ *     workers at once, without evaluating it. The default is long enough for a restart to settle, and for a halved
+ *     throughput to show
  * @param queueLimit maximum size of the queue of one instance, and of each queue for another device. The default holds
  *     minutes of kanban at a device's full rate
  * @param spillLimit maximum total size of the spills, the compressed disk buffers for stalled receivers; 0 turns them
@@ -49,7 +50,8 @@ import org.springframework.util.unit.DataSize;
  *     show an equal share of it, and at least one kanban. The default is a sixth of the service broker's smallest heap
  * @param kanbanAddr address of the gRPC gateway, which microservices get as {@code KANBAN_ADDR}
  * @param kanbanUrl HTTP address of the status-kanban service, which microservices get as {@code AION_KANBAN_URL} for
- *     static kanban (retained values). Unless it is empty, the service broker also asks there which instances are stuck
+ *     static kanban (retained values). Unless it is empty, the service broker also asks that service which instances
+ *     are stuck
  * @param healthUrl HTTP address of the send-anything service, whose health alerts become Kubernetes Events; empty for
  *     no Events
  * @param amqpAddr {@code host:port} at which microservices reach RabbitMQ without TLS. Set it if the service broker
@@ -159,14 +161,14 @@ public record ServiceBrokerProperties(
      * @param claim volume claim that holds AION's folder. All pods that use the claim then run on the same node. If
      *     empty, {@code node-home} is used
      * @param restricted whether all pods that are not privileged run with a {@code restricted} security context, as
-     *     user 10010. Otherwise only built-in connectors without a {@code tag} do
+     *     user 10010. If false, only built-in connectors without a {@code tag} run with that context
      * @param repositoryPrefix prefix of image names. The original AION's variable {@code REPOSITORY_PREFIX} sets it too
      * @param readyMadeImage image of the built-in connectors that have no {@code tag}. The build sets it, so that an
      *     upgrade replaces their pods. If it does not start with {@code repository-prefix}, AION uses
      *     {@code aion-ready-made:latest} under that prefix
-     * @param registrySecret Secret for pulling images, which need not exist. The original AION's variable
+     * @param registrySecret Secret for pulling images. The Secret need not exist. The original AION's variable
      *     {@code REGISTRY_SECRET} sets it too
-     * @param gpuResource name of a GPU in the resources of a node
+     * @param gpuResource name under which a node lists GPUs among its resources
      * @param stopLimit how long a pod may take to stop. The default is the same as for a local process
      * @param readyWithin how long pods of a changed definition may take to become ready before AION restores the
      *     previous definition; at least 6 s. The default allows pulling an image of 1 GB at 30 Mbit/s
@@ -174,8 +176,8 @@ public record ServiceBrokerProperties(
      * @param firstPause pause before the first retry of a failed request. It is short, because a restarted API server
      *     is back quickly
      * @param longestPause maximum pause between retries of a failed request. The pause doubles after each failure
-     * @param seenWithin how long AION waits for Kubernetes to report an object that it has accepted, before the object
-     *     counts as deleted. Reports normally take milliseconds, but longer after a lost connection
+     * @param seenWithin how long AION waits for Kubernetes to report a newly accepted object. After this time, AION
+     *     assumes that the object was deleted. Reports normally take milliseconds, but longer after a lost connection
      * @param runsKept number of ended Jobs to keep for each instance, with their logs
      * @param workers number of parallel requests to Kubernetes, so that one hanging request does not block the others
      * @param page maximum number of objects in one list response of Kubernetes. The default is that of kubectl
@@ -223,7 +225,7 @@ public record ServiceBrokerProperties(
      * @param enabled whether this service broker is active only while it holds the Lease. If false, no other service
      *     broker may run in the namespace
      * @param lease name of the Lease ({@code coordination.k8s.io/v1}) in the namespace
-     * @param name name of this service broker and of its pod, which has the label {@code aion.io/acts} while the
+     * @param name name of this service broker and of its pod. The pod has the label {@code aion.io/acts} while the
      *     service broker is active. If empty, the host name is used, which is the name of the pod
      * @param leaseDuration how long the Lease must be unchanged before another service broker takes it, as after a
      *     crash. The default is that of Kubernetes itself, and outlasts a brief stall of the machine

@@ -32,8 +32,8 @@ public final class AuditController {
     }
 
     /**
-     * Returns the entries from {@code since} to {@code until}, oldest first. Requires the token, because the entries
-     * name people.
+     * Returns the entries from {@code since} (inclusive) to {@code until} (exclusive), oldest first. Requires the API
+     * token, because the entries name people.
      */
     @AllowedOnStandby
     @GetMapping("/api/audit")

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves the service broker's contribution to the health of the device. */
+/** Serves the facts that the service broker contributes to the health report of the device. */
 @RestController
 public final class BrokerFactsController {
 
@@ -62,8 +62,8 @@ public final class BrokerFactsController {
     }
 
     /**
-     * Returns the service broker's facts for the health evaluation. A file whose roll-out was rolled back is not
-     * reported as a file error.
+     * Returns the service broker's facts for the health evaluation. If the roll-out of a services.yml was rolled back,
+     * the errors of that file are not reported.
      */
     @GetMapping("/api/facts/service-broker")
     public HealthFacts.Broker facts() {
@@ -83,8 +83,7 @@ public final class BrokerFactsController {
 
     /**
      * Collects the storage facts: spills (disk buffers for stalled receivers), queues that stay full, low disk space,
-     * and the queue overflows of the last hour. Each full queue is listed with the alarm rules that get no input
-     * because of it.
+     * and the queue overflows of the last hour. Each full queue is listed with the alarm rules whose input it blocks.
      */
     private HealthFacts.Room diskSpace(SpillReport report) {
         Map<String, List<String>> full = new TreeMap<>();
@@ -93,7 +92,7 @@ public final class BrokerFactsController {
                 .forEach(entry -> full.put(
                         QueueTroubles.receiver(entry.queue()),
                         QueueTroubles.blindAlarms(file.current(), entry.queue())));
-        // 'named' tracks the queues that microservices name in their env. Their backlogs are listed with the spills.
+        // List the backlogs of named queues, which microservices name in their `env`, together with the spills.
         List<HealthFacts.Spilled> spills = new ArrayList<>(named.backlogs());
         report.spills()
                 .forEach(entry -> spills.add(new HealthFacts.Spilled(

@@ -52,7 +52,10 @@ public final class DeadController {
         return parked;
     }
 
-    /** Counts the parked kanban by the microservice that failed on them, or that sent them without a matching route. */
+    /**
+     * Counts the parked kanban by microservice. A dead kanban counts for the microservice that failed on it, and an
+     * unrouted one for its sender.
+     */
     @GetMapping("/by/service")
     public Map<String, HealthFacts.Parked> byService() throws IOException {
         Map<String, HealthFacts.Parked> counts = new TreeMap<>();

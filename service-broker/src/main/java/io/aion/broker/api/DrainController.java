@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Empties the queues of removed services and devices. */
+/** Empties the queues of microservices and devices that were removed from services.yml. */
 @RestController
 public final class DrainController {
 
@@ -30,11 +30,11 @@ public final class DrainController {
     }
 
     /**
-     * Moves the remaining kanban of a service, or of instances, that were removed from services.yml. Instances that
-     * still run are stopped first, because they could hold kanban indefinitely.
+     * Moves the kanban that are left after a service, or some of its instances, were removed from services.yml. Removed
+     * instances that still run are stopped first, because they could hold kanban indefinitely.
      *
      * @param name the service, or {@code device.<device>} for the kanban addressed to a removed device
-     * @param to the service that receives the kanban; empty for {@code dead}
+     * @param to the service that receives the kanban; if empty, they move to the queue {@code dead}
      */
     @PostMapping("/api/services/{name}/drain")
     public Answer drain(@PathVariable String name, @RequestParam(defaultValue = "") String to)
@@ -47,7 +47,7 @@ public final class DrainController {
                             "there is no queue of " + name + " to drain; GET /api/topology lists the draining ones");
         }
         Microservice target = to.isEmpty() ? null : target(to);
-        // An instance without a launch is no longer in services.yml.
+        // An empty launch() means that the instance is no longer in services.yml.
         List<InstanceNumber> running = instances.facts().stream()
                 .filter(facts ->
                         facts.id().service().equals(name) && facts.launch().isEmpty())

@@ -35,8 +35,8 @@ public final class EnvironmentController {
     }
 
     /**
-     * Returns the variables of an instance. They include the microservices' RabbitMQ password, so this is a POST, which
-     * requires the token.
+     * Returns the variables of an instance. They include the RabbitMQ password of the microservices. The request is
+     * therefore a POST, which requires the API token.
      */
     @PostMapping("/api/services/{name}/{number}/environment")
     public InstanceVariables environment(@PathVariable String name, @PathVariable int number) {
@@ -53,8 +53,8 @@ public final class EnvironmentController {
         try {
             Variables resolved = launches.variables(file, service, number);
             Map<String, String> visible = new TreeMap<>(resolved.all());
-            // Withhold all confidential values except the RabbitMQ URL that AION itself provides, which the program
-            // needs.
+            // Withhold all confidential values, except for the RabbitMQ URL, which the program needs. If the
+            // microservice sets that URL in its own `env`, withhold it too.
             List<String> withheld = resolved.hidden().stream()
                     .filter(hidden -> !hidden.matches("AION_AMQP_URL|RABBITMQ_URL")
                             || service.env().containsKey(hidden))

@@ -53,8 +53,9 @@ public final class FileController {
     private static final String ANY = "*";
 
     /**
-     * How long an apply waits for a file that reroutes messages, and takes effect only after the old queues have
-     * drained. The change completes later anyway, so this stays below client timeouts.
+     * How long a request waits for the new file to take effect. A file that reroutes messages takes effect only after
+     * the old queues have drained. The change also completes without the request, so this limit stays below the
+     * timeouts of clients.
      */
     private static final Duration EFFECT_WAIT = Duration.ofSeconds(25);
 
@@ -84,8 +85,8 @@ public final class FileController {
     }
 
     /**
-     * Returns the last valid file. With the token, the response has an ETag for {@code If-Match}. Without it, secrets
-     * are masked, so the text must not be applied again.
+     * Returns the last valid file. With the API token, the response has an ETag for {@code If-Match}. Without the
+     * token, secrets are masked, so the text must not be applied again.
      *
      * @param written whether to return the file as stored, even if it has errors. Requires the token, because secrets
      *     can't be masked in an invalid file
@@ -112,9 +113,9 @@ public final class FileController {
     /**
      * Replaces the file or, with {@code dryRun}, only reports what would change.
      *
-     * @param rollback whether the text is an earlier revision; workers then get the program versions that it pins
-     *     instead of the current folders
-     * @param upload the ID of the files that were uploaded with it
+     * @param rollback whether the text is an earlier revision; if so, workers get the program versions that the
+     *     revision pins, not the current content of the program folders
+     * @param upload the ID of the files that were uploaded with the text
      * @param ifMatch the ETag of the edited text; the request fails if the file has changed since
      */
     @PutMapping
@@ -168,7 +169,7 @@ public final class FileController {
         return file.revisions();
     }
 
-    /** Returns the text of one revision. Secrets are masked unless the caller may change the file. */
+    /** Returns the text of one revision. Secrets are masked unless the caller has the API token. */
     @AllowedOnStandby
     @GetMapping(path = "/revisions/{id}", produces = YAML)
     public byte[] revision(

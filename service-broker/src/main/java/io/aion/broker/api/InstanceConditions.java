@@ -25,14 +25,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Derives the health condition of each instance, with the cause and advice of {@code aionctl explain}. Kubernetes is
- * queried in the background, so callers never block.
+ * Derives the health condition of each instance, with the same cause and advice that {@code aionctl explain} shows.
+ * Kubernetes is queried in the background, so callers never block.
  */
 final class InstanceConditions {
 
     /**
-     * The interval between diagnoses, each of which takes several requests to Kubernetes. Most pods run before the
-     * first is due.
+     * The interval between diagnoses of an instance. Each diagnosis takes several requests to Kubernetes. Most pods are
+     * running before their first diagnosis is due.
      */
     private static final long DIAGNOSIS_INTERVAL_MS = 15_000;
 
@@ -84,9 +84,9 @@ final class InstanceConditions {
         }
         Optional<Cause> cause =
                 explainer.causes(facts, wait.runtimeCauses, now).stream().findFirst();
-        // A stalled instance may report the reason itself, as its outage. Prefer that text, unless it is about a full
-        // queue downstream, which only the diagnosis can name. Otherwise use the diagnosed cause, or else the state's
-        // own reason.
+        // Prefer the outage that a stalled instance reports itself, unless it is about a full queue downstream: only
+        // the diagnosis can name that queue. The second choice is the diagnosed cause, and the third is the reason of
+        // the state.
         String reason = status.state() instanceof InstanceState.NotHandling(InstanceStall stuck)
                         && !stuck.outage().isEmpty()
                         && !stuck.outage().contains(StuckQueue.NEXT_FULL)
@@ -97,8 +97,8 @@ final class InstanceConditions {
         long waited =
                 Math.min(monotonicMs - wait.startedAt, age(status.lastExit().map(Exit::ended), now));
         Condition condition = shouldStart(facts) ? starting(cause.orElseThrow().code()) : condition(status);
-        // A job that runs on schedule is reported as RESTING, as it is between runs, so that the run does not look like
-        // a retry.
+        // Report a job that runs on schedule as RESTING, just as between its runs. Otherwise each run would look like a
+        // retry.
         boolean onSchedule = status.mode() == Mode.INTERVAL
                 && (condition == Condition.RUNNING
                         || (condition == Condition.STARTING && age(status.since(), now) < USUAL_START_MS));
@@ -115,7 +115,9 @@ final class InstanceConditions {
                 cause.map(Cause::todo).orElse(""));
     }
 
-    /** Returns whether the instance is starting, or is waiting while its queue or another prerequisite is missing. */
+    /**
+     * Returns whether the instance is starting, or would start if its queue or another prerequisite were not missing.
+     */
     private static boolean shouldStart(InstanceFacts facts) {
         InstanceState state = facts.status().state();
         boolean blocked =
@@ -124,8 +126,8 @@ final class InstanceConditions {
     }
 
     /**
-     * Returns the condition of an instance that should start. An unreachable RabbitMQ has its own health alert, not one
-     * per instance.
+     * Returns the condition of an instance that is trying to start. If RabbitMQ is unreachable, the instance counts as
+     * {@code RESTING}, because that failure raises one health alert of its own.
      */
     private static Condition starting(CauseCode cause) {
         if (cause == CauseCode.BROKER_UNREACHABLE) {
@@ -136,8 +138,8 @@ final class InstanceConditions {
 
     /**
      * Maps a state to a condition. {@code RESTING} means that the instance need not run now, and {@code CANT_JUDGE}
-     * that a rule cannot evaluate its input. A draining instance without a start time is only a leftover queue, which
-     * nothing handles.
+     * that a rule cannot evaluate its input. A draining instance without a start time stands for a leftover queue that
+     * has no consumer.
      */
     private static Condition condition(InstanceStatus status) {
         return switch (status.state()) {

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the number of clients that follow a log. A disconnect is noticed only on a write, and an instance may print
- * nothing for hours. At the limit, a new client therefore evicts the one that has been idle longest, which has most
- * likely disconnected.
+ * nothing for hours. At the limit, a new client therefore evicts the client that has been idle longest. That client has
+ * most likely disconnected.
  */
 final class LogFollowers {
 

@@ -23,7 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
 @RestController
 public final class OutputController {
 
-    /** The maximum number of readers: avis-backend, its successor during an upgrade, and two other collectors. */
+    /**
+     * The maximum number of readers. It allows for the avis-backend service, a second avis-backend during an upgrade,
+     * and two other collectors.
+     */
     private static final int MAX_READERS = 4;
 
     private static final long POLL_MILLIS = 50;
@@ -55,7 +58,7 @@ public final class OutputController {
      *
      * @param instance the instance name, such as {@code load-watch-001}
      * @param reached the position at which to resume after this chunk
-     * @param at when it was printed, in epoch milliseconds; 0 for now
+     * @param at when the chunk was printed, in epoch milliseconds; 0 for now
      * @param text complete lines
      */
     public record Output(String instance, String service, int number, String reached, long at, String text) {

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the console output of all microservice instances for one client. It polls their logs in turn, and remembers the
- * position in each, so that a reopened log resumes there.
+ * Reads the console output of all microservice instances for one client. Polls the logs in turn, and remembers the
+ * position in each log, so that reading resumes there when a log is reopened.
  */
 final class OutputReaders implements AutoCloseable {
 
@@ -28,9 +28,8 @@ final class OutputReaders implements AutoCloseable {
 
     /** The maximum number of chunks read from one instance before moving to the next. */
     private static final int CHUNKS_PER_TURN = 16;
-    /** How often the list of instances is refreshed. */
     private static final long REFRESH_NANOS = 1_000_000_000L;
-    /** The maximum backoff, in refreshes, before the log of a pod whose output has ended is reopened. */
+    /** The maximum backoff before a log that has ended is reopened, as a number of refreshes. */
     private static final long MAX_BACKOFF = 64;
 
     /** Receives chunks of output. */
@@ -97,7 +96,7 @@ final class OutputReaders implements AutoCloseable {
 
     /**
      * Opens an instance's log unless it is being read. A new source, such as another pod, is opened at once. The same
-     * source is retried after {@code countdown} refreshes, a pause that doubles until there is output.
+     * source is reopened after a backoff, which doubles until there is output.
      */
     private void open(InstanceId id, Instance instance) {
         if (instance.reader != null && !instance.reader.ended()) {

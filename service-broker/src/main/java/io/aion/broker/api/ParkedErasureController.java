@@ -16,7 +16,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Erases parked kanban (failed or unroutable messages) that match an erasure request by ID, parent or content. */
+/**
+ * Erases the parked kanban (failed or unroutable messages) that an erasure request selects. A kanban matches by its ID,
+ * by the ID of a parent, or by its content.
+ */
 @RestController
 public final class ParkedErasureController {
 
@@ -42,7 +45,7 @@ public final class ParkedErasureController {
                     }
                 }
             }
-            // Only the head of each queue is visible, so erasing some kanban may reveal more.
+            // list() shows only the first kanban of each queue, so erasing some of them may reveal more.
         } while (erased > before && !wanted.dryRun());
         return new Erased(
                 erased,
@@ -56,6 +59,7 @@ public final class ParkedErasureController {
         Instant sentAt = Instant.EPOCH.plus(trail.sent(), ChronoUnit.MICROS);
         return ids.contains(trail.id())
                 || trail.parents().stream().anyMatch(ids::contains)
+                // A body that could not be decoded as a kanban is matched as plain text.
                 || (parked.kanban() == null
                         ? matcher.matchesLine(parked.text(), trail.service(), sentAt)
                         : matcher.kanban(parked.kanban().metadata(), trail.service(), sentAt));

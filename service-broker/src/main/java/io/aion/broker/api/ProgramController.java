@@ -26,8 +26,8 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Serves the programs that a master device delivers to the worker devices that it manages. A program version consists
- * of files and a manifest that lists them. On both sides, the caller is the local send-anything service, which connects
- * the devices.
+ * of files and a manifest that lists them. On the master and on the worker, the caller is the local send-anything
+ * service, which connects the devices.
  */
 @RestController
 public final class ProgramController {
@@ -88,7 +88,10 @@ public final class ProgramController {
         return chunk.toByteArray();
     }
 
-    /** Returns which of the given programs a worker still has to download. Both maps have version IDs by folder. */
+    /**
+     * Returns which of the given programs a worker still has to download. The request and the response both map a
+     * program's folder to its version ID.
+     */
     @PostMapping("/api/programs/lacking")
     public Map<String, String> lacking(@RequestBody Map<String, String> programs) {
         return servicesDir.missingPrograms(programs);

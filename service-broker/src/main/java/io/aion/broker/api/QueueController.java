@@ -26,6 +26,7 @@ public final class QueueController {
         return queues.queues().stream().map(this::withOverflow).toList();
     }
 
+    /** Marks the queue as full if it is overflowing now. */
     private NamedQueueView withOverflow(NamedQueueView view) {
         return watch.space().overflows().stream()
                 .filter(overflow -> overflow.ended() == null

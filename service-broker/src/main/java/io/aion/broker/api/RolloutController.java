@@ -10,8 +10,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Shows and controls a master's latest roll-out. Each call returns its state, or 409 if the call is not allowed in that
- * state.
+ * Shows and controls a master's latest roll-out, the staged deployment of a change to its workers. Each call returns
+ * the state of the roll-out, or 409 if that state does not allow the call.
  */
 @RestController
 @RequestMapping("/api/rollout")
@@ -48,15 +48,18 @@ public final class RolloutController {
     }
 
     /**
-     * Delivers the change to all workers now. If no kanban has exercised it yet, AION still rolls it back if the
-     * workers fail.
+     * Delivers the change to all workers now. If no kanban has exercised the change yet, AION keeps watching the
+     * workers, and rolls the change back if they fail.
      */
     @PostMapping("/promote")
     public RolloutView promote() {
         return workers.changeRollout(State.PROMOTED);
     }
 
-    /** Chooses the worker that gets each change first, from the next roll-out on. Without a name, AION chooses again. */
+    /**
+     * Chooses the worker that gets each change first, starting with the next roll-out. If the name is empty, AION
+     * chooses the worker.
+     */
     @PostMapping("/first")
     public RolloutView first(@RequestParam(defaultValue = "") String worker) {
         workers.chooseFirst(worker);

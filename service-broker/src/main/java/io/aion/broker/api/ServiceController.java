@@ -49,8 +49,8 @@ public final class ServiceController {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceController.class);
     /**
-     * The maximum number of clients that follow logs, each on its own connection. A further client evicts the one idle
-     * longest.
+     * The maximum number of clients that follow logs, each on its own connection. A further client evicts the client
+     * that has been idle longest.
      */
     private static final int MAX_FOLLOWERS = 16;
     /** The maximum number of log lines per request. */
@@ -109,7 +109,7 @@ public final class ServiceController {
                         .toList());
     }
 
-    /** Returns whether a read-only disk or a RabbitMQ resource alarm blocks the instance's kanban (messages). */
+    /** Returns whether a read-only disk or a RabbitMQ resource alarm would block the instance's kanban (messages). */
     private boolean isAffected(InstanceView instance) {
         return (instance.state().equals("running") || instance.state().equals("waiting"))
                 && file.current()
@@ -182,7 +182,8 @@ public final class ServiceController {
 
     /**
      * Returns the last lines that an instance printed. With {@code follow}, it streams new lines until the client
-     * disconnects. An instance that has not run yet can be followed too, since it may be waiting for its first kanban.
+     * disconnects. An instance that has not run yet can be followed too, because it may be waiting for its first
+     * kanban.
      */
     @GetMapping("/{name}/{number}/log")
     @Answers(as = "text/plain")
@@ -258,9 +259,9 @@ public final class ServiceController {
     }
 
     /**
-     * Follows the log across runs, because a pod's log ends with the pod and the next kanban starts a new one.
+     * Follows the log across runs. A pod's log ends with the pod, and the next kanban starts a new pod.
      *
-     * @param initialSource the log source that existed at the request; {@code lines} limits only this source
+     * @param initialSource the log source that existed when the request arrived; {@code lines} limits only this source
      */
     private void follow(
             String name,
@@ -285,8 +286,8 @@ public final class ServiceController {
     }
 
     /**
-     * Follows one log until it ends and returns whether it had any output. If not, the container may not have started
-     * yet.
+     * Follows one log until it ends, and returns whether it had any output. A log without output may belong to a
+     * container that has not started yet.
      */
     private boolean follow(InstanceLog log, int lines, OutputStream out, LogFollowers.Follower caller)
             throws IOException, InterruptedException {

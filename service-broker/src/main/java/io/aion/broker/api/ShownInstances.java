@@ -39,7 +39,10 @@ import java.util.stream.Stream;
  */
 public final class ShownInstances {
 
-    /** The time that a program has to connect to its named queue, a queue that its {@code env} names. */
+    /**
+     * The time that a program has to connect to its named queue. That is a queue which the microservice's {@code env}
+     * names.
+     */
     private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
     private final NamedReaders readers;
@@ -80,8 +83,8 @@ public final class ShownInstances {
         InstanceStatus status = facts.status();
         // If several instances read the queue, only the first shows its backlog, so that it is counted once.
         int waiting = status.waiting().orElse(0) + (reading.reader().first() ? (int) reading.waiting() : 0);
-        // A consumer is expected if the instance has had time to connect, or if it is not running although messages
-        // wait and no schedule will start it.
+        // The queue should have a consumer in two cases. Either the instance runs and has had time to connect. Or
+        // messages wait, and the instance is neither running nor started by a schedule.
         boolean shouldRead = switch (status.state()) {
             case InstanceState.Running _, InstanceState.NotHandling _ -> status.hasRunFor(CONNECT_TIMEOUT, now);
             case InstanceState.Waiting _, InstanceState.Stopped _ ->
@@ -105,13 +108,13 @@ public final class ShownInstances {
     }
 
     /**
-     * Appends a placeholder instance for each removed queue that still holds kanban, unless its instance is still known
-     * or its microservice was only renamed.
+     * Appends a placeholder instance for each queue that was removed from services.yml but still holds kanban. Skips a
+     * queue if its instance is already listed, or if its microservice was only renamed.
      */
     static List<InstanceFacts> withLeftovers(
             List<InstanceFacts> known, Collection<QueueState> queues, ServicesFile file) {
-        // These instances already represent their queue: removed ones that still run (they have no launch), and those
-        // that still have a queue in services.yml.
+        // Two kinds of instances need no placeholder: removed instances that still run (their launch is empty), and
+        // instances that still have a queue in services.yml.
         Set<InstanceNumber> represented = known.stream()
                 .filter(facts -> facts.launch().isEmpty() || !facts.queue().isEmpty())
                 .map(facts -> facts.id().numbered())
@@ -135,6 +138,7 @@ public final class ShownInstances {
     }
 
     private static InstanceFacts leftover(InstanceId id, long kanban) {
+        // Nothing runs, so the status has no process ID, times or counters.
         InstanceState state = new InstanceState.Draining("nothing handles the " + kanban + " kanban left in its queue");
         InstanceStatus status = new InstanceStatus(
                 id,

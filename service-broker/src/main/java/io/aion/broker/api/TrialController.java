@@ -22,16 +22,16 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Performs a dry run ("trial"), which replays logged messages against a changed services.yml. Only one runs at a time.
- * It lasts as long as its request, and nothing is stored.
+ * Performs a dry run ("trial"), which replays logged messages against a changed services.yml. Only one dry run is
+ * active at a time. A dry run lasts as long as its request, and stores nothing.
  */
 @RestController
 public final class TrialController {
 
     private static final Logger log = LoggerFactory.getLogger(TrialController.class);
     /**
-     * How long to wait for another dry run to end. This is enough for one whose client has disconnected, which is
-     * noticed within two keep-alive lines.
+     * How long to wait for another dry run to end. If the client of that run has disconnected, the run ends within this
+     * time: the disconnect is noticed within two keep-alive lines.
      */
     private static final long WAIT_SECONDS = 3;
 

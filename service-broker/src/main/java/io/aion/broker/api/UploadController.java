@@ -27,8 +27,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Receives uploads of the files beside a {@code services.yml}. They take effect only when that file is applied with the
- * upload's ID.
+ * Receives uploads of the files that accompany a {@code services.yml}. The files take effect only when the services.yml
+ * is applied with the upload's ID.
  */
 @RestController
 @RequestMapping("/api/file")

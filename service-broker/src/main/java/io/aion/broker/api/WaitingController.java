@@ -10,7 +10,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Sets aside or drops all kanban that wait for a microservice. Instances that read its queues restart. */
+/**
+ * Removes all kanban that wait for a microservice. They are either set aside, which means moved to the dead-letter
+ * queue, or dropped. Instances that read the microservice's queues are restarted.
+ */
 @RestController
 public final class WaitingController {
 

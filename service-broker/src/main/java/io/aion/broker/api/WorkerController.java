@@ -28,8 +28,8 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Exchanges configuration and status between a master device and the worker devices that it manages. Each worker runs
- * its own part of the master's services.yml. The send-anything service calls this API on both sides and relays the
- * content.
+ * its own part of the master's services.yml. On each device, the local send-anything service calls this API and relays
+ * the content to the other device.
  */
 @RestController
 public final class WorkerController {
@@ -52,7 +52,7 @@ public final class WorkerController {
         upgrades = new UpgradeFiles(home.root());
     }
 
-    /** Returns whether each worker of this master has its part of services.yml. */
+    /** Returns the status of each worker of this master, including whether the worker has its part of services.yml. */
     @GetMapping("/api/workers")
     public List<WorkerStatus> workers() {
         return Stream.concat(workers.status().stream(), original.status().stream())
@@ -67,8 +67,8 @@ public final class WorkerController {
     }
 
     /**
-     * Holds a worker of this master at its current revision. It gets neither changes nor rollbacks until it is
-     * released.
+     * Holds (pins) a worker of this master at its current revision. The worker gets neither changes nor rollbacks until
+     * it is released.
      */
     @PostMapping("/api/workers/{name}/hold")
     public WorkerStatus hold(@PathVariable String name) {
@@ -95,8 +95,10 @@ public final class WorkerController {
                                 && !upgrades.isPending(file.current())
                         ? ContentHash.of(text)
                         : "",
+                // Whether the file came from a master.
                 DevicePart.masterOf(new String(text, StandardCharsets.UTF_8)).isPresent(),
                 secrets.names(),
+                // Whether the last change was made on this device, not by the master.
                 !file.author().via().equals("master"),
                 aionVersion,
                 upgrades.failure().orElse(null));

@@ -9,7 +9,8 @@ import java.time.Clock;
 import java.util.Map;
 
 /**
- * A destination that moves kanban from a microservice's queue to {@code dead}, from where an operator can resend them.
+ * The destination for kanban that are moved out of a microservice's queue: the dead-letter queue {@code dead}. An
+ * operator can resend them from there.
  */
 record DeadLetterDestination(String queue, String service, String reason, Clock clock) implements Destination {
 

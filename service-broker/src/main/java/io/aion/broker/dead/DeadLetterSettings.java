@@ -6,7 +6,8 @@ import java.time.Duration;
  * Limits on the dead-lettered or unrouted kanban (messages) that are held in memory for inspection.
  *
  * @param held the maximum number of kanban per queue
- * @param heldBytes the maximum total size; each queue may always hold an equal share of it, and at least one kanban
+ * @param heldBytes the maximum size of the kanban of all queues. Even when it is used up, each queue may hold an equal
+ *     share of this size, and at least one kanban
  * @param timeout the maximum wait for a publisher confirm
  */
 public record DeadLetterSettings(int held, long heldBytes, Duration timeout) {}

@@ -22,8 +22,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lists, resends and drops parked kanban: messages that failed (the queue {@code dead}) or had no route
- * ({@code unrouted}). This includes the {@code dead} queues of virtual hosts that services.yml names. To show messages,
- * it fetches them and <em>holds</em> them unacknowledged. It connects on first use, and calls are serialized.
+ * ({@code unrouted}). This includes the {@code dead} queues of the other virtual hosts that services.yml names.
+ *
+ * <p>To show messages, this class fetches them and <em>holds</em> them unacknowledged. It connects on first use, and
+ * handles one call at a time.
  */
 public final class DeadLetters implements AutoCloseable {
 
@@ -62,8 +64,8 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /**
-     * Returns the oldest kanban of the named queue in each virtual host, within the limits of {@link DeadLetterSettings}.
-     * Later ones appear once these are removed.
+     * Returns the oldest kanban of the named queue in each virtual host, within the limits of
+     * {@link DeadLetterSettings}. Newer kanban appear once the listed ones are removed.
      *
      * @throws IOException if AION's own virtual host can't be read; other unreadable virtual hosts are logged and
      *     skipped
@@ -91,10 +93,11 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * Resends a kanban with its original ID. A dead kanban goes to the queue that it came from, and an unrouted one is
-     * routed again by the current services.yml. It is removed only after RabbitMQ has confirmed the new copy.
+     * routed again by the current services.yml. The parked kanban is removed only after RabbitMQ has confirmed the new
+     * copy.
      *
      * @return the destination, or empty if there is no such kanban
-     * @throws ResendException if the destination does not accept it; the kanban then stays parked
+     * @throws ResendException if the destination does not accept the kanban; it then stays parked
      */
     public synchronized Optional<String> resend(String id) throws IOException, ResendException {
         Optional<LocatedMessage> found = find(id);
@@ -120,7 +123,10 @@ public final class DeadLetters implements AutoCloseable {
         return drop(id, true);
     }
 
-    /** Deletes a parked kanban without recording that in the kanban log, from which its flow is being erased too. */
+    /**
+     * Deletes a parked kanban without recording the deletion in the kanban log. This serves an erasure request, which
+     * deletes the kanban's flow from that log too.
+     */
     public boolean erase(String id) throws IOException {
         return drop(id, false);
     }
@@ -176,7 +182,8 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /**
-     * Returns the current queues, AION's own first. Queues of virtual hosts that AION no longer manages are released.
+     * Updates the set of queues and returns it, with AION's own queues first. Releases the queues of virtual hosts that
+     * AION no longer manages.
      */
     private List<ParkedQueue> currentQueues() {
         Set<String> hosts = otherHosts.get();

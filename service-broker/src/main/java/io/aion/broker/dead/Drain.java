@@ -27,8 +27,8 @@ public final class Drain {
     private static final Logger log = LoggerFactory.getLogger(Drain.class);
 
     /**
-     * How long one request keeps moving kanban that were buffered on disk. aionctl times out after 10 s, and repeats
-     * the request while there is progress.
+     * How long one request keeps moving kanban that were buffered on disk. The limit stays below aionctl's timeout of
+     * 10 s. aionctl repeats the request as long as there is progress.
      */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
 
@@ -48,7 +48,7 @@ public final class Drain {
      * @param queue the name of the queue
      * @param to the destination of its kanban
      * @param moved the number of kanban moved
-     * @param trouble why kanban are left; empty if none are, apart from new arrivals
+     * @param trouble why some kanban were not moved; empty if all were, except for any that arrived meanwhile
      */
     public record Drained(String queue, String to, int moved, String trouble) {}
 
@@ -93,15 +93,15 @@ public final class Drain {
     }
 
     /**
-     * Moves the kanban of a queue. This repeats, up to {@link #TIME_LIMIT}, while a spill (a disk buffer) refills the
-     * queue.
+     * Moves the kanban of a queue. Repeats the move as long as a spill (a disk buffer) refills the queue, up to
+     * {@link #TIME_LIMIT}.
      */
     private MoveResult move(String queue, Destination to) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         int count = 0;
         do {
             boolean spilled = topology.spills().holdsKanban(queue);
-            // With 'false', a consumer on the queue is reported as a problem.
+            // With 'false', a queue that has a consumer is reported as a problem instead of being skipped silently.
             MoveResult moved = mover.move(queue, to, false);
             count += moved.count();
             if (!spilled || !moved.trouble().isEmpty()) {
@@ -123,8 +123,8 @@ public final class Drain {
     }
 
     /**
-     * Returns whether the queue is a device's general queue and has this name. Such a queue belongs to no service, so
-     * the operator gives its name, {@code device.<device>}.
+     * Returns whether the queue has the given name and is the general queue for another device. Such a queue belongs to
+     * no service, so the operator identifies it by its name, {@code device.<device>}.
      */
     private static boolean isOfDevice(String queue, String name) {
         return queue.equals(name) && Ownership.isNamedDeviceQueue(queue);

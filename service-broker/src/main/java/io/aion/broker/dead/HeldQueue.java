@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the first messages of a dead-letter queue unacknowledged, so that they can be inspected repeatedly. They are
- * not requeued after each inspection, because on RabbitMQ 3.10 every way of requeuing (nack, close, recover, management
- * API) raises the delivery count.
+ * Holds the first messages of a dead-letter queue unacknowledged, so that they can be inspected repeatedly. Requeuing
+ * them after each inspection would be harmful: on RabbitMQ 3.10, every way of requeuing (nack, close, recover,
+ * management API) raises the delivery count.
  *
  * <p>A message is acknowledged when it is resent or dropped. Until then RabbitMQ counts it as queued, and requeues it
  * if the channel closes.
@@ -108,7 +108,7 @@ final class HeldQueue {
     int dropAll(ChannelSource source) throws IOException {
         Channel current = open(source);
         try {
-            // A purge skips unacknowledged messages.
+            // A purge skips unacknowledged messages, so the held ones are counted and acknowledged separately.
             int count = current.queuePurge(name).getMessageCount() + held.size();
             for (HeldMessage message : List.copyOf(held.values())) {
                 acknowledge(message);
@@ -121,13 +121,15 @@ final class HeldQueue {
 
     /**
      * Requeues all held messages at the head of the queue, in order. Since RabbitMQ 4.0, a nack does this without
-     * counting a failed delivery. Earlier versions would move them to the tail, so there the channel is only closed.
+     * counting a failed delivery. In earlier versions, a nack moves the messages to the tail, so this method only
+     * closes the channel.
      */
     void release() {
         try {
             Channel current = channel;
             if (current != null && current.isOpen()) {
                 if (majorVersion(current) >= 4) {
+                    // Delivery tag 0 with `multiple` and `requeue` requeues all unacknowledged messages.
                     current.basicNack(0, true, true);
                 }
                 current.close();
@@ -178,8 +180,8 @@ final class HeldQueue {
     }
 
     /**
-     * Returns a new ID for a message without one. If IDs were reused, a client that works through the queue would skip
-     * messages.
+     * Returns a new ID for a message that has none. IDs are not reused while the channel stays open. Otherwise a client
+     * that works through the queue would mistake a new message for one that it has handled.
      */
     private String generateId() {
         return ++generatedIds == 1 ? "unnamed" : "unnamed~" + generatedIds;

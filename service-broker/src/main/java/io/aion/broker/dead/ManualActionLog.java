@@ -41,7 +41,7 @@ final class ManualActionLog {
     }
 
     /**
-     * Records an action on a best-effort basis, without waiting for a confirm, since the action has already happened.
+     * Records an action on a best-effort basis, without waiting for a confirm, because the action has already happened.
      *
      * @param parked the properties of the kanban; nothing is recorded if it has no ID
      * @param time the time of the action. Take it before resending, so that the history shows the action before the
@@ -69,6 +69,7 @@ final class ManualActionLog {
         Names.Instance instance = dead.service().isEmpty()
                 ? Names.instanceOf(dead.queue())
                 : new Names.Instance(dead.service(), dead.number());
+        // The entry is a child of the parked kanban. It has no instance number, handler times or trace context.
         Trail trail = new Trail(
                 KanbanId.first(clock),
                 original.flow(),

@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 
-/** Lazily opens one connection per virtual host, for access to its dead letters ("parked" kanban). Not thread-safe. */
+/**
+ * Opens one connection per virtual host on first use, for access to the dead letters ("parked" kanban) in that host.
+ * Not thread-safe.
+ */
 final class ParkedConnections implements AutoCloseable {
 
     private final BrokerAddress address;

@@ -50,6 +50,7 @@ final class ParkedReader {
                 unrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : dead.queue(),
                 dead.service(),
                 dead.number(),
+                // The epoch stands for a missing time header.
                 dead.at().equals(Instant.EPOCH) ? null : dead.at(),
                 body.length,
                 TrailHeaders.read(properties, clock),

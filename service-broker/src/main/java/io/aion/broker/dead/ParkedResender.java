@@ -40,14 +40,16 @@ record ParkedResender(ParkedConnections connections, Duration timeout, String ow
         }
         String destination = exchange.isEmpty() ? key : exchange + " " + key;
         Map<String, Object> newHeaders = new HashMap<>(DeadHeaders.without(headers));
-        // Mark the message with the time at which it was parked. A connector that writes to a machine can then tell an
-        // operator's resend, which has a new value, from a duplicate, which repeats the value.
+        // Mark the message with the time at which it was parked. A connector that writes to a machine uses this header
+        // to tell an operator's resend from a duplicate: each resend has a new value, and a duplicate repeats the
+        // value.
         newHeaders.put("aion-resent", headers.getOrDefault(DeadHeaders.TIME, 0L));
         newHeaders.remove(KanbanMover.DELIVERED_IN);
         AMQP.BasicProperties clean = properties
                 .builder()
                 .headers(newHeaders)
                 .userId(null) // RabbitMQ rejects another user's ID
+                // Mode 2 is persistent.
                 .deliveryMode(2)
                 .build();
         AtomicReference<@Nullable Return> returned = new AtomicReference<>();
@@ -55,6 +57,7 @@ record ParkedResender(ParkedConnections connections, Duration timeout, String ow
         try {
             channel.confirmSelect();
             channel.addReturnListener(returned::set);
+            // The mandatory flag (true) makes RabbitMQ return a message that it can't route.
             channel.basicPublish(exchange, key, true, clean, message.getBody());
             if (!channel.waitForConfirms(timeout.toMillis())) {
                 throw new ResendException(destination + " is full; try again when it has room");

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sets aside (moves to the dead-letter queue) or drops all kanban that wait for a microservice. This happens at an
- * operator's request, or when a new services.yml routes around a stalled microservice. It works in the background,
- * because an instance may take longer to stop than a client waits.
+ * operator's request, or when a new services.yml routes around a stalled microservice. The work is done in the
+ * background, because an instance may take longer to stop than a client waits.
  */
 public final class QueueEmptier {
 
@@ -87,8 +87,9 @@ public final class QueueEmptier {
     }
 
     /**
-     * Empties the queues of a stalled microservice that a new services.yml routes around, so that it passes no old
-     * kanban to the new routes. Returns once its old instances have exited, or at once if an emptying is in progress.
+     * Empties the queues of a stalled microservice that a new services.yml routes around. That keeps the microservice
+     * from passing old kanban to the new routes. Returns once its old instances have exited, or at once if the queues
+     * are already being emptied.
      *
      * @param switched released when the routes have changed; all kanban sent until then move to {@code dead}
      */
@@ -116,10 +117,12 @@ public final class QueueEmptier {
     }
 
     /**
-     * Subscribes to each queue as the next consumer in line ("takes it over"), restarts the instances so that they
-     * release their kanban, and then empties the queues.
+     * Empties the queues in three steps. First it takes each queue over, by subscribing as the next consumer in line.
+     * Then it restarts the instances, so that they release their unacknowledged kanban. Finally it moves or drops all
+     * kanban.
      *
-     * @param takenOver released once the old instances are gone during a bypass, and always when this method ends
+     * @param takenOver released during a bypass once the old instances have exited, and in any case when this method
+     *     ends
      * @param switched as in {@link #bypass}; null for an operator's request
      */
     private Emptying empty(
@@ -167,8 +170,8 @@ public final class QueueEmptier {
     }
 
     /**
-     * Records a dropped kanban in the kanban log, so that its flow does not appear to be in progress forever. Service
-     * and instance number are left empty, because they are derived from the queue name.
+     * Records a dropped kanban in the kanban log, so that its flow does not appear to be in progress forever. The
+     * service and the instance number in the headers are left empty, so that the log derives them from the queue name.
      */
     private void recordDrop(Channel channel, AMQP.BasicProperties kanban, String queue) throws IOException {
         Instant now = clock.instant();

@@ -98,7 +98,6 @@ public enum CauseCode {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns a one-sentence description. */
     public String meaning() {
         return meaning;
     }

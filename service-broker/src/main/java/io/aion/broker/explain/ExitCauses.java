@@ -3,9 +3,10 @@ package io.aion.broker.explain;
 import io.aion.broker.instances.Exit;
 import io.aion.broker.instances.InstanceStatus;
 
-/** Derives a cause from the exit of a run. */
+/** Derives a {@link Cause} from the exit code of an instance's last run. */
 final class ExitCauses {
 
+    /** A shell reports a process that a signal has killed as 128 plus the signal number. */
     private static final int SIGKILL_EXIT = 128 + 9;
     /** Stands for an exit code that could not be recorded, for example on a full disk. */
     private static final int UNKNOWN_CODE = -1;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Explains why the instances of a microservice are not running. It has no side effects. */
+/** Explains why the instances of a microservice are not running. Explaining has no side effects. */
 public final class Explainer {
 
     private final Supplier<List<InstanceFacts>> instances;
@@ -21,7 +21,7 @@ public final class Explainer {
     /**
      * Creates the explainer.
      *
-     * @param instances supplies all desired and remaining instances
+     * @param instances supplies the instances in services.yml, and removed ones that still run or have kanban
      * @param rabbit returns the state of RabbitMQ and of the given queue
      * @param platform the platform on which instances run
      * @param readOnly supplies a message while AION's disk is read-only, and an empty string otherwise
@@ -51,7 +51,7 @@ public final class Explainer {
 
     /**
      * Returns the causes that the platform (Kubernetes or local processes) reports for an instance. On Kubernetes this
-     * may take seconds. A rule has none, because it runs inside AION.
+     * may take seconds. A rule, which is a microservice that runs inside AION, has no platform causes.
      */
     public List<Cause> platformCauses(InstanceFacts facts) {
         return !facts.isRule() && shouldQueryPlatform(facts) ? platform.causes(facts) : List.of();

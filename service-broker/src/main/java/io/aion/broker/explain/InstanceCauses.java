@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Explains why a microservice instance is not working, and what the operator can do. It uses only the instance's state
- * and that of RabbitMQ, so it applies to both local processes and pods.
+ * Explains why a microservice instance is not working, and what the operator can do. The explanation uses only the
+ * state of the instance and of RabbitMQ, so it applies to both local processes and pods.
  */
 public final class InstanceCauses {
 
@@ -95,13 +95,14 @@ public final class InstanceCauses {
                                         CauseCode.DEFINITION_INVALID,
                                         problem,
                                         "Correct that, then run: aionctl apply -f services.yml")
+                                // Count one failure, and treat exit code 0 as an unexpected exit.
                                 : ExitCauses.cause(facts.status(), problem, 1, true));
         };
     }
 
     /**
-     * Diagnoses a stalled rule, a built-in microservice that runs inside status-kanban. {@code outage} is the problem
-     * that the rule reports itself, and {@code fullAfter} lists the downstream receivers whose queues are full.
+     * Diagnoses a stalled rule, which is a built-in microservice that runs inside the status-kanban service. The
+     * stall's {@code outage} is the problem that the rule reports itself, if any.
      */
     private static Cause stuckRule(InstanceId id, InstanceStall stuck, String problem, RabbitFacts rabbit) {
         if (!rabbit.fullAfter().isEmpty()
@@ -120,7 +121,7 @@ public final class InstanceCauses {
     }
 
     private static Cause nextQueueFull(CauseCode code, InstanceId id, RabbitFacts rabbit) {
-        // A receiver is either a microservice's name or "device NAME", which the space tells apart.
+        // A receiver is either a microservice's name or "device NAME". Only the second form contains a space.
         String first = rabbit.fullAfter().getFirst();
         return new Cause(
                 code,
@@ -217,7 +218,8 @@ public final class InstanceCauses {
     }
 
     /**
-     * Explains an instance that nothing blocks. It waits for the evaluation of its last run, its interval, or a kanban.
+     * Explains an instance that is idle although nothing blocks it. Such an instance waits for the evaluation of its
+     * last run, for its interval, or for a kanban.
      */
     private static Cause idle(InstanceFacts facts, String problem) {
         if (facts.judging()) {

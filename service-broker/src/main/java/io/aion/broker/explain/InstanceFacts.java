@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * @param launch whether it can be started; empty if it was removed from services.yml
  * @param queue its queue, or empty if it has none
  * @param backlog the state of its queue
- * @param judging whether it has exited, and AION does not know yet if it made progress on its queue
+ * @param judging whether its last run has ended, and AION does not know yet if that run acknowledged a kanban
  */
 public record InstanceFacts(
         InstanceStatus status, Optional<Launchable> launch, String queue, Backlog backlog, boolean judging) {

@@ -16,7 +16,9 @@ public final class QueueTroubles {
         return device.isEmpty() ? Names.instanceOf(queue).service() : "device " + device;
     }
 
-    /** Returns the receivers of the full queues that block the reader of the given queue. */
+    /**
+     * Finds the full queues that block the reader of the given queue, and returns the receivers of those full queues.
+     */
     public static List<String> fullDownstream(ServicesFile file, String queue, List<String> full) {
         return full.stream()
                 .filter(other -> new Backpressure(file)

@@ -6,7 +6,7 @@ import java.util.List;
  * The state of RabbitMQ as it affects one instance.
  *
  * @param reachable whether RabbitMQ responded to the last poll
- * @param trouble why it did not respond
+ * @param trouble why RabbitMQ did not respond
  * @param queueIsNew whether the instance's queue was just declared and receives no kanban yet
  * @param refused the declarations that RabbitMQ rejected, with the reasons
  * @param alarm why RabbitMQ blocks all publishers, or empty

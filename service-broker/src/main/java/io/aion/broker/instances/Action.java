@@ -31,9 +31,10 @@ public sealed interface Action {
      * The result is a {@link HeadInspection}.
      *
      * @param runId the run that ended
-     * @param parkIf the ID of a kanban to move to the dead-letter queue if it is still the first
-     * @param moreThan the delivery count that this kanban must exceed to be moved
-     * @param reason the reason to record if it is moved
+     * @param parkIf the ID of the kanban that is suspected of the failures. If that kanban is still the first, it is
+     *     moved to the dead-letter queue
+     * @param moreThan the delivery count that the suspected kanban must exceed to be moved
+     * @param reason the reason to record if the kanban is moved
      */
     record InspectHead(
             InstanceNumber key, String queue, String runId, Optional<String> parkIf, long moreThan, String reason)

@@ -8,8 +8,8 @@ public sealed interface Backlog {
      *
      * @param ready the number of kanban that have not been delivered
      * @param consumers the number of consumers, active or not
-     * @param held the number of delivered but unacknowledged kanban, up to 5 s old; -1 if RabbitMQ has not counted them
-     *     yet
+     * @param held the number of delivered but unacknowledged kanban. The figure may be up to 5 s old, and is -1 if
+     *     RabbitMQ has not counted them yet
      */
     record Known(int ready, int consumers, long held) implements Backlog {
 

@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The consecutive failed runs of an instance, whether or not they handled kanban. This is only reported to the
- * operator; {@link FailureState} determines the backoff.
+ * The consecutive failed runs of an instance, whether or not they handled kanban. A run is one process or pod. The
+ * streak is only reported to the operator; {@link FailureState} determines the backoff.
  *
  * @param count the number of failed runs
- * @param first when the first of them ended
- * @param longestRun the duration of the longest of them, not counting a first run longer than {@link #MAX_STREAK_RUN}
+ * @param first when the first failed run ended
+ * @param longestRun the duration of the longest failed run. A run longer than {@link #MAX_STREAK_RUN} starts a new
+ *     streak, and its duration is not counted
  */
 record CrashStreak(int count, Instant first, Duration longestRun) {
 
@@ -27,7 +28,10 @@ record CrashStreak(int count, Instant first, Duration longestRun) {
                 count + 1, count == 0 ? ended : first, duration.compareTo(longestRun) > 0 ? duration : longestRun);
     }
 
-    /** Returns how long a run must last to end the streak, which is at least twice {@link #longestRun}. */
+    /**
+     * Returns how long a run must last to end the streak: twice {@link #longestRun}, but at least
+     * {@link Limits#stableAfter}.
+     */
     Duration recoveryTime(Limits limits) {
         Duration twice = longestRun.multipliedBy(2);
         return twice.compareTo(limits.stableAfter()) > 0 ? twice : limits.stableAfter();

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The desired state of one instance according to services.yml.
  *
- * @param key the instance
+ * @param key the microservice and instance number
  * @param mode what starts it
  * @param atStart whether it starts without waiting for a kanban or its first interval
  * @param minCopies the number of copies (processes or pods that share its queue) that {@link Mode#ALWAYS} keeps running
@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param interval the period for {@link Mode#INTERVAL}
  * @param queue its queue, or empty if it has none
  * @param launch whether it can be started
- * @param readyMade whether it is a built-in connector, which itself dead-letters the kanban that it can't handle
+ * @param readyMade whether it is a built-in connector, which moves kanban that it can't handle to the dead-letter queue
+ *     itself
  */
 public record DesiredInstance(
         InstanceNumber key,

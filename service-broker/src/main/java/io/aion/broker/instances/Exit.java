@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.OptionalInt;
 
 /**
- * How a run ended.
+ * Describes how a run, which is one process or pod of an instance, ended.
  *
  * @param code the exit code as a shell reports it (128 + signal if killed); empty if it was not recorded or the run
  *     never started
@@ -18,7 +18,10 @@ public record Exit(OptionalInt code, Instant ended, boolean asked, String lastLi
     /** The prefix of {@code lastLines} if the run could not be started. */
     public static final String NOT_STARTED = "could not be started";
 
-    /** The exit code of a shell, and so of AION's launcher, for a program that is not executable. */
+    /**
+     * The exit code for a program that is not executable. AION's launcher is a shell script, so this is the shell's
+     * code.
+     */
     public static final int NOT_EXECUTABLE = 126;
     /** The exit code for a program that was not found. */
     public static final int NOT_FOUND = 127;
@@ -41,7 +44,8 @@ public record Exit(OptionalInt code, Instant ended, boolean asked, String lastLi
     }
 
     /**
-     * Returns whether the program itself may have run. containerd reports 128 for a program that it could not execute.
+     * Returns whether the program itself may have run. It has not if the exit code is 126 (not executable), 127 (not
+     * found) or 128 (containerd could not execute it).
      */
     boolean mayHaveRun() {
         return started() && code.stream().noneMatch(value -> value >= NOT_EXECUTABLE && value <= SIGNAL_BASE);
@@ -56,6 +60,7 @@ public record Exit(OptionalInt code, Instant ended, boolean asked, String lastLi
             return "ended, its exit code is not known";
         }
         int value = code.getAsInt();
+        // Linux numbers its signals from 1 to 64.
         return value > SIGNAL_BASE && value <= SIGNAL_BASE + 64
                 ? "killed by signal " + (value - SIGNAL_BASE)
                 : "exited " + value;
@@ -66,7 +71,10 @@ public record Exit(OptionalInt code, Instant ended, boolean asked, String lastLi
         return lastLines.isBlank() ? "; it printed nothing" : "; last lines: " + lastLines.strip();
     }
 
-    /** Formats a duration in a single unit: ms, s, min or h. */
+    /**
+     * Formats a duration in a single unit: ms below one second, s below two minutes, min below two hours, and otherwise
+     * h. Seconds and minutes are rounded to the nearest value.
+     */
     static String formatDuration(Duration duration) {
         long millis = Math.max(0, duration.toMillis());
         if (millis < 1_000) {

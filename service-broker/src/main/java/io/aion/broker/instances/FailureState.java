@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The backoff state of one microservice instance, and the kanban suspected of causing its failures: the first one in
- * its queue (the head). A run is one process or pod of the instance.
+ * The backoff state of one microservice instance. It also remembers the head, the first kanban in the instance's queue,
+ * which is suspected of causing the failures. A run is one process or pod of the instance.
  *
  * @param failures the number of consecutive failures
  * @param first the time of the first failure
- * @param nextTry the earliest time of a start without a waiting kanban
- * @param kanbanTry the earliest time of a start for a waiting kanban
+ * @param nextTry the earliest next start if no kanban is waiting
+ * @param kanbanTry the earliest next start if a kanban is waiting
  * @param head the first kanban of the queue at the last inspection
  * @param headFailures the number of failed runs blamed on that kanban
  */
@@ -41,8 +41,8 @@ record FailureState(
     }
 
     /**
-     * Records the failure of a run whose queue was empty. It may have handled every kanban that arrived, so the next
-     * kanban waits only for the shortest backoff.
+     * Records the failure of a run whose queue was empty. That run may have handled every kanban that arrived. A start
+     * for the next kanban is therefore delayed only by the shortest backoff.
      */
     FailureState withIdleFailure(Instant ended, Duration duration, Limits limits) {
         FailureState failed = withFailure(ended, duration, limits);
@@ -55,12 +55,15 @@ record FailureState(
         return new FailureState(0, Optional.empty(), Optional.empty(), Optional.empty(), head, headFailures);
     }
 
-    /** Returns the state after a kanban was acknowledged, which keeps only the current head of the queue. */
+    /**
+     * Returns a state without failures, which remembers only the given head. It applies after a run has acknowledged a
+     * kanban.
+     */
     static FailureState cleared(Optional<Head> head) {
         return new FailureState(0, Optional.empty(), Optional.empty(), Optional.empty(), head, 0);
     }
 
-    /** Records the current head of the queue and whether the ended run is blamed on it. */
+    /** Records the current head of the queue, and whether that kanban is blamed for the failed run. */
     FailureState withHead(Head found, boolean blamed) {
         boolean same = head.isPresent() && head.get().id().equals(found.id());
         return new FailureState(
@@ -68,8 +71,8 @@ record FailureState(
     }
 
     /**
-     * Forgets the head of the queue, after it was given up or AION stopped a run. The backoff remains, since the next
-     * run may fail too.
+     * Forgets the head of the queue, after that kanban was dead-lettered or AION stopped a run. The backoff remains,
+     * because the next run may fail too.
      */
     FailureState withoutHead() {
         return new FailureState(failures, first, nextTry, kanbanTry, Optional.empty(), 0);

@@ -12,7 +12,7 @@ public sealed interface HeadInspection {
     /** The first kanban was inspected and requeued at the head. */
     record Found(String runId, Head head) implements HeadInspection {}
 
-    /** The first kanban was moved to {@code dead}. */
+    /** The first kanban was moved to the dead-letter queue. */
     record Parked(String runId, Head head) implements HeadInspection {}
 
     /** The queue is empty. */
@@ -25,8 +25,8 @@ public sealed interface HeadInspection {
      * Identifies the first kanban of a queue.
      *
      * @param id its message ID, or a digest if it has none
-     * @param deliveries how often it was delivered before this inspection ({@code x-delivery-count}); -1 if the queue
-     *     does not count
+     * @param deliveries how often the kanban was delivered before this inspection ({@code x-delivery-count}); -1 if the
+     *     queue does not count deliveries
      */
     record Head(String id, long deliveries) {}
 }

@@ -14,7 +14,8 @@ import java.util.Set;
 
 /**
  * Plans the actions for all instances of this device. The plan is a pure function of the desired state, the observed
- * state, the previous plan's memory and the time. Repeatedly executing its actions converges to a plan without actions.
+ * state, the state that the previous plan left, and the time. Planning and executing repeatedly converges to a plan
+ * without actions.
  */
 public final class InstancePlan {
 
@@ -26,7 +27,7 @@ public final class InstancePlan {
      * @param desired all instances of services.yml, in file order
      * @param renamed the new names of renamed microservices, by old name
      * @param observed the observed state
-     * @param memory the memory from the previous plan, initially {@link PlannerState#empty()}
+     * @param memory the state that the previous plan left, initially {@link PlannerState#empty()}
      * @param limits the backoff and retry limits
      * @param now the time of the observation
      */
@@ -81,9 +82,8 @@ public final class InstancePlan {
      * @param actions the actions to perform, in order
      * @param memory the state to pass to the next plan
      * @param statuses the status of every desired or remaining instance
-     * @param wakeUp when to plan again even without an event, if ever
-     * @param judging the instances whose last run is still being evaluated, and whose queues must therefore be read
-     *     again
+     * @param wakeUp when to plan again even without an event; empty for never
+     * @param judging the instances whose last run is still being evaluated. Their queues must be read again
      */
     public record Outcome(
             List<Action> actions,

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state of one microservice instance in the planner, which decides what to start and stop. A run is one execution
- * of the instance, as a process or pod.
+ * The state that the planner keeps for one microservice instance. The planner decides what to start and stop. A run is
+ * one execution of the instance, as a process or pod.
  *
- * <p>Each planning round modifies its own clone of this state. Losing it in a restart of the service broker is
+ * <p>Each planning round modifies its own clone of this state. Losing the state in a restart of the service broker is
  * harmless: backoffs are reset, and the rest is recovered from the observed runs.
  */
 final class InstancePlannerState {
@@ -32,7 +32,8 @@ final class InstancePlannerState {
     /** Whether the instance has been started. An {@code always} instance is kept running from then on. */
     boolean everStarted;
     /**
-     * The hash of the definition that was last started, so that a {@code startup} instance starts once per definition.
+     * The hash of the definition that was last started. It makes a {@code startup} instance start only once per
+     * definition.
      */
     Optional<String> lastFingerprint = Optional.empty();
     /** The interval from which {@code nextDue} was computed. */

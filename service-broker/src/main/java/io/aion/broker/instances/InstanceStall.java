@@ -6,16 +6,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A stall that status-kanban has detected: an instance handles none of its waiting kanban, or waits for its remote
- * system.
+ * A stall that the status-kanban service has detected: an instance handles none of its waiting kanban, or waits for its
+ * remote system, such as a PLC or a database.
  *
- * @param since when it last handled a kanban or reported progress, or when the first kanban arrived
- * @param limit how long it may take for one kanban
+ * @param since when the instance last handled a kanban or reported progress, or when the first kanban arrived
+ * @param limit how long the instance may take for one kanban
  * @param waiting the number of kanban in its queue, including {@code held}
  * @param held the number of kanban that it has received but not acknowledged
  * @param kanban the ID of the oldest kanban, or empty if unknown
  * @param flow the flow of that kanban, or empty if unknown
- * @param outage the outage of its remote system that the instance reports, or empty
+ * @param outage the instance's own description of why it can't work, or empty
  */
 public record InstanceStall(
         Instant since, Duration limit, long waiting, long held, String kanban, String flow, String outage) {
@@ -32,7 +32,10 @@ public record InstanceStall(
                 queue.outage());
     }
 
-    /** Returns the stall as it applies to a run, or empty if the run has not yet had its full time limit. */
+    /**
+     * Returns the stall as it applies to a run, counted from the run's start at the earliest. Returns empty if the run
+     * is not up, or has not yet exceeded the time limit.
+     */
     Optional<InstanceStall> forRun(Run run, Instant now) {
         Instant from = run.started().isAfter(since) ? run.started() : since;
         return run.up() && !from.plus(limit).isAfter(now) ? Optional.of(withSince(from)) : Optional.empty();
@@ -43,6 +46,7 @@ public record InstanceStall(
     }
 
     String describe(Instant now) {
+        // A rule (a microservice that runs inside AION) reports a complete description, which starts with this prefix.
         if (outage.startsWith(StuckQueue.CANT_JUDGE)) {
             return outage;
         }

@@ -26,7 +26,10 @@ public sealed interface InstanceState {
     /** Returns a one-sentence explanation for the operator, which may be empty. */
     String reason(Instant now);
 
-    /** Returns whether the instance is desired and its process is up, healthy or not. */
+    /**
+     * Returns whether the instance is in services.yml and its process is up, healthy or not. {@link NotConnected}
+     * overrides this method with a component of the same name.
+     */
     default boolean runs() {
         return this instanceof Running || this instanceof Crashing || this instanceof NotHandling;
     }
@@ -41,7 +44,7 @@ public sealed interface InstanceState {
         return this;
     }
 
-    /** The start was requested, but the instance is not up yet. {@code what} gives the reason. */
+    /** The start was requested, but the instance is not up yet. */
     record Starting(String what) implements InstanceState {
         @Override
         public String reason(Instant now) {
@@ -58,7 +61,8 @@ public sealed interface InstanceState {
     }
 
     /**
-     * The instance is running, but its previous runs failed and this one has not clearly outlasted them yet.
+     * The instance is running, but its previous runs failed and the current run has not yet lasted long enough to count
+     * as stable.
      *
      * @param failures the number of consecutive failures
      * @param first the time of the first failure

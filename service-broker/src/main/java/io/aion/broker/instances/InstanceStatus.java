@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
  * @param up whether its program is known to be running
  * @param since when the current run began or the last one ended; empty if it never ran
  * @param restarts the number of starts after an unrequested exit
- * @param failures the number of consecutive failed runs; reset when a run succeeds or has lasted both
- *     {@link Limits#stableAfter} and twice as long as any of them
+ * @param failures the number of consecutive failed runs; reset when a run succeeds, or has lasted at least
+ *     {@link Limits#stableAfter} and twice as long as the longest failed run
  * @param skipped the number of scheduled starts that were skipped because it was still running
  * @param lastExit how its last run ended
  * @param waiting the number of waiting kanban; empty if it has no queue or RabbitMQ did not respond

@@ -7,8 +7,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * Builds the status of one microservice instance in services.yml. An instance may run as several concurrent copies. The
- * result has an entry for each live copy, or a single entry that explains why none runs.
+ * Builds the status of one microservice instance that services.yml defines. An instance may run as several concurrent
+ * copies. The result has an entry for each live copy, or a single entry that explains why none runs.
  */
 final class InstanceStatusBuilder {
 
@@ -18,7 +18,7 @@ final class InstanceStatusBuilder {
     private final Backlog backlog;
     /** The instance's history from earlier plans, such as its failures and its last exit. */
     private final InstancePlannerState memory;
-    /** Whether the planner has yet to decide if the last run succeeded, by having acknowledged a kanban. */
+    /** Whether the planner has yet to decide if the last run acknowledged a kanban, and so succeeded. */
     private final boolean evaluating;
 
     private final Limits limits;
@@ -61,7 +61,7 @@ final class InstanceStatusBuilder {
     }
 
     private InstanceStatus status(InstanceId id, InstanceState state, Optional<Run> run, Optional<Instant> since) {
-        // Count the up to 64 prefetched kanban of a running instance as waiting too.
+        // A running instance prefetches up to 64 kanban. Count them as waiting too.
         OptionalInt waiting = backlog instanceof Backlog.Known known
                 ? kanbanCount(run.isPresent() ? known.unfinished() : known.ready())
                 : OptionalInt.empty();
@@ -80,8 +80,8 @@ final class InstanceStatusBuilder {
     }
 
     /**
-     * Converts RabbitMQ's message count to a number of kanban. One message may be a batch of many kanban, so the count
-     * that status-kanban reports for a stalled instance is used if it is higher.
+     * Converts RabbitMQ's message count to a number of kanban. One message may be a batch of many kanban. For a stalled
+     * instance, the status-kanban service reports the number of kanban, which is used if it is higher.
      */
     private OptionalInt kanbanCount(int messages) {
         return OptionalInt.of(
@@ -95,8 +95,8 @@ final class InstanceStatusBuilder {
     }
 
     /**
-     * Returns the status of a rule, which is "hosted" in the status-kanban service and has no process of its own.
-     * Ignores the history of any earlier program with the same name.
+     * Returns the status of a rule, which is a microservice that is hosted in the status-kanban service and has no
+     * process of its own. Ignores the history of any earlier program with the same name.
      */
     private InstanceStatus ruleStatus() {
         InstanceState state = ruleState();
@@ -111,7 +111,8 @@ final class InstanceStatusBuilder {
                 0,
                 0,
                 Optional.empty(),
-                // A healthy rule acknowledges seconds after handling a kanban, so unacknowledged ones are not waiting.
+                // A healthy rule acknowledges a kanban only seconds after handling it. Unacknowledged kanban therefore
+                // count as waiting only if the rule is stalled.
                 backlog instanceof Backlog.Known known
                         ? kanbanCount(observed.stuck().isPresent() ? known.unfinished() : known.ready())
                         : OptionalInt.empty());
@@ -137,8 +138,8 @@ final class InstanceStatusBuilder {
             return new InstanceState.Stopping("it is restarting, or no longer wanted here");
         }
         if (run.coming().isPresent()) {
-            // The run is still starting. If its runtime sends no event, poll: isDue() registers a future time as a
-            // wake-up.
+            // The run is still starting. If the runtime does not signal when the run is up, poll. isDue() is called
+            // only to schedule the next plan.
             if (!run.kind().signalsUp()) {
                 wakeUp.isDue(now.plus(limits.look()));
             }
@@ -206,8 +207,8 @@ final class InstanceStatusBuilder {
         Optional<Exit> exit = memory.lastExit;
         String reason = exit.map(Exit::describe).orElse("failed")
                 + (desired.mode() == Mode.ALWAYS ? "" : " without acknowledging a kanban");
-        // Report the crash count if it is higher. A crashed run that acknowledged a kanban resets only the backoff's
-        // count.
+        // Report the length of the crash streak if it exceeds the backoff's failure count. That happens when a run
+        // acknowledges a kanban before it crashes, which resets only the backoff's count.
         boolean useStreak = desired.mode() == Mode.ALWAYS && memory.crashes.count() > backoff.failures();
         return new InstanceState.BackingOff(
                 reason,

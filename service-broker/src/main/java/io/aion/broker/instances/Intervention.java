@@ -1,6 +1,9 @@
 package io.aion.broker.instances;
 
-/** An operator's action on an instance since the last plan. If there are several, the one declared last wins. */
+/**
+ * An operator's action on an instance since the last plan. If there are several, the constant that is declared last
+ * here wins.
+ */
 public enum Intervention {
     /** The files of a failed program were changed, which cancels its backoff. */
     PROGRAM_CHANGED,

@@ -1,6 +1,6 @@
 package io.aion.broker.instances;
 
-/** Whether an instance can be started, and why not. */
+/** Describes whether an instance can be started, and if not, why. */
 public sealed interface Launchable {
 
     /**
@@ -19,8 +19,9 @@ public sealed interface Launchable {
     /** A prerequisite is missing but will appear without intervention. */
     record NotYet(String reason) implements Launchable {
         /**
-         * The queue holds batches of machine readings, which AION must split into single messages for the new program.
-         * Unlike other missing prerequisites, this one stops the previous program, which still consumes the queue.
+         * The queue holds batches of machine readings, which AION must split into single messages before the new
+         * program starts. Unlike other missing prerequisites, this one makes AION stop the previous program, because
+         * that program still consumes the queue.
          */
         public static final NotYet UNPACKING = new NotYet("AION is unpacking the batches of readings in its queue");
     }

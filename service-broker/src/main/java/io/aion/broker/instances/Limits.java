@@ -24,8 +24,8 @@ public record Limits(
         Duration look) {
 
     /**
-     * The default limits. RabbitMQ notices a closed socket within tens of milliseconds, so two seconds to settle are
-     * ample.
+     * The default limits. RabbitMQ notices a closed socket within tens of milliseconds, so a disconnect timeout of two
+     * seconds is ample.
      */
     public static final Limits DEFAULT = new Limits(
             Duration.ofSeconds(1),

@@ -3,7 +3,10 @@ package io.aion.broker.instances;
 import io.aion.services.Microservice;
 import java.util.Locale;
 
-/** What starts a microservice. If several modes are configured, the one declared first applies. */
+/**
+ * Defines when a microservice is started. If services.yml configures several modes, the constant that is declared first
+ * here applies.
+ */
 public enum Mode {
     /** Kept running. */
     ALWAYS,
@@ -19,7 +22,7 @@ public enum Mode {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the mode of a microservice. One without kanban defaults to {@link #STARTUP}. */
+    /** Returns the mode of a microservice. A microservice that takes no kanban defaults to {@link #STARTUP}. */
     public static Mode of(Microservice service) {
         if (service.always()) {
             return ALWAYS;

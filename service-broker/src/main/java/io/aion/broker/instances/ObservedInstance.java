@@ -25,7 +25,10 @@ record ObservedInstance(
         return intervention.equals(Optional.of(kind));
     }
 
-    /** Returns the stall unless the given run is too young to have exceeded its time limit. */
+    /**
+     * Returns the stall as it applies to the run. Returns empty if the run is not up, or has not yet exceeded its time
+     * limit.
+     */
     Optional<InstanceStall> stuck(Run run, Instant now) {
         return stuck.flatMap(queue -> queue.forRun(run, now));
     }

@@ -12,8 +12,8 @@ import java.util.Optional;
  *
  * @param runs the live or last ended run of each instance, or of each concurrent copy with {@code multiple: yes}
  * @param backlogs the queue states of desired and running instances; a missing entry means unknown
- * @param examined the result of looking at the first kanban of an instance's queue, if the previous plan requested that
- * @param stuck the instances that handle none of their waiting kanban
+ * @param examined the result of inspecting the first kanban of an instance's queue, if the previous plan requested that
+ * @param stuck the stalls of the instances that handle none of their waiting kanban
  * @param interventions the operator actions since the previous plan; each is passed to one plan only
  */
 public record ObservedInstances(

@@ -8,11 +8,11 @@ import java.util.OptionalInt;
 
 /**
  * Plans the actions for an instance that was removed from services.yml. The instance keeps running until its queue has
- * been empty for a while. It is never started for leftover kanban (messages), which an operator must move elsewhere
+ * been empty for a while. It is never started for leftover kanban (messages). An operator must move those elsewhere
  * with {@code aionctl drain}.
  *
- * <p>It is stopped immediately if it is stuck, if an operator runs that command, or if it was renamed. After a rename,
- * its kanban move to the new name, the {@code successor}.
+ * <p>The instance is stopped immediately if it is stalled, if an operator runs {@code aionctl drain}, or if its
+ * microservice was renamed. After a rename, its kanban move to the queue of the new name.
  */
 final class RemovedInstancePlan {
 
@@ -39,8 +39,8 @@ final class RemovedInstancePlan {
                 actions.add(new Action.Forget(run.id()));
                 continue;
             }
-            // An instance that only waits for a remote system, such as a database, does not count as stuck. It delivers
-            // its backlog afterwards.
+            // An instance that only waits for a remote system, such as a database, does not count as stalled here. It
+            // delivers its backlog once that system is back.
             Optional<InstanceStall> stuck =
                     observed.stuck(run, now).filter(stall -> stall.outage().isEmpty());
             if ((shouldStop || stuck.isPresent()) && !run.stopping()) {
@@ -76,9 +76,8 @@ final class RemovedInstancePlan {
     }
 
     /**
-     * Returns whether there is no queue, or it has been empty for long enough. Also tracks since when, and schedules a
-     * wake-up for the end of that time. The backlog's {@code held()} counts unacknowledged kanban, and is -1 without
-     * statistics.
+     * Returns whether there is no queue, or the queue has been empty for long enough. Also records since when the queue
+     * has been empty, and schedules a wake-up for the end of that period.
      */
     private static boolean isDrained(
             Backlog backlog, InstancePlannerState memory, WakeUp wakeUp, Limits limits, Instant now) {
@@ -90,8 +89,9 @@ final class RemovedInstancePlan {
                 yield false;
             }
             case Backlog.Known known -> {
-                // RabbitMQ also reports "no kanban, no consumer" for a queue that does not respond. The queue therefore
-                // counts as empty only if it has statistics or a consumer.
+                // RabbitMQ also reports "no kanban, no consumer" for a queue that does not respond. Trust the counts
+                // only if the queue has a consumer or has statistics. Without statistics, the unacknowledged count is
+                // -1.
                 boolean counted = known.held() >= 0 || known.consumers() > 0;
                 if (known.ready() > 0 || known.held() > 0 || !counted) {
                     memory.emptySince = Optional.empty();

@@ -5,16 +5,20 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Determines whether an ended run of a microservice acknowledged any kanban (message). RabbitMQ does not count this per
- * run, so it is inferred from the queue after the run's connection has closed and its kanban have been requeued. The
- * verdict {@code Failed} means that there is no sign of progress, whatever the exit code.
+ * Determines whether an ended run of a microservice acknowledged any kanban (message). RabbitMQ does not count
+ * acknowledgements per run. This class infers the answer from the queue, once the run's connection has closed and its
+ * unacknowledged kanban have been requeued.
  *
- * <p>A queue that is shorter than at the start shows progress. If it stayed empty, the verdict is {@code Idle}.
- * Otherwise the first kanban, the head, is inspected. Requeued kanban return to the front, so if the head is the same
- * as after the previous run, nothing was acknowledged. An inspection counts as a delivery, so it is the last resort.
+ * <ul>
+ *   <li>If the queue is shorter than at the start of the run, the verdict is {@code Progressed}.
+ *   <li>If the queue stayed empty, the verdict is {@code Idle}.
+ *   <li>Otherwise the first kanban, the head, is inspected. Requeued kanban return to the front. If the head is the
+ *     same as after the previous run, nothing was acknowledged, and the verdict is {@code Failed}, whatever the exit
+ *     code.
+ * </ul>
  *
- * <p>{@code Progressed} and {@code Failed} carry the head if it was inspected, and {@code Failed} also says whether the
- * head is blamed. {@code Undecided} may carry a time to evaluate again, or an inspection for the caller to run first.
+ * <p>An inspection counts as a delivery, so it is the last resort. The caller performs the inspection, which the
+ * verdict {@code Undecided} requests.
  */
 final class RunEvaluator {
 
@@ -43,7 +47,8 @@ final class RunEvaluator {
     Verdict evaluate(Run run, Exit exit, InstancePlannerState memory) {
         return switch (backlog) {
             case Backlog.None _, Backlog.Missing _ -> new Verdict.Failed(Optional.empty(), false);
-            // An `always` service restarts without waiting for RabbitMQ. An on-demand one could not be started anyway.
+            // An `always` service restarts without waiting for RabbitMQ. Any other service waits for the counts,
+            // because AION needs them to start it on demand anyway.
             case Backlog.Unknown unknown ->
                 desired.mode() == Mode.ALWAYS
                         ? new Verdict.Failed(Optional.empty(), false)
@@ -100,7 +105,7 @@ final class RunEvaluator {
                 boolean worked = before.isPresent()
                         ? !before.get().id().equals(head.id())
                         // There is no earlier head to compare. If the run was consuming and this head was never
-                        // delivered, the run must have acknowledged the kanban before it.
+                        // delivered, the run must have acknowledged the kanban that were ahead of it.
                         : connected && head.deliveries() == 0;
                 yield worked
                         ? new Verdict.Progressed(Optional.of(head))
@@ -119,18 +124,18 @@ final class RunEvaluator {
     }
 
     /**
-     * Returns whether the run may have failed regardless of any kanban, as an {@code always} service or a missing
-     * program can. A kanban is then blamed only if it was delivered. An on-demand run, in contrast, is always started
-     * for the first kanban.
+     * Returns whether the run may have failed for a reason other than a kanban. That is possible for an {@code always}
+     * service, and for a program that could not be executed. In these cases, the first kanban is blamed only if it was
+     * delivered to the run. An on-demand run, in contrast, is always started for the first kanban.
      */
     private boolean mayFailWithoutKanban(Exit exit) {
         return desired.mode() == Mode.ALWAYS || !exit.mayHaveRun();
     }
 
     /**
-     * Requests an inspection. On the last attempt, it also dead-letters ("parks") the suspected kanban if that is still
-     * first and its delivery count exceeds a threshold. The threshold is -1 if the kanban is blamed even without a
-     * delivery.
+     * Requests an inspection. On the last attempt, the inspection also dead-letters the suspected kanban, provided that
+     * the kanban is still first and its delivery count exceeds a threshold. The threshold is -1 if the kanban is blamed
+     * even without a delivery.
      */
     private Action inspectHead(Run run, Exit exit, FailureState state) {
         boolean lastAttempt = state.head().isPresent() && state.headFailures() + 1 >= limits.attempts();

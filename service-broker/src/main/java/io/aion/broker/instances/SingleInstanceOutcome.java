@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param memory the state that the planner keeps for its next decision
  * @param wakeUp when to decide again even if nothing happens; empty for never
- * @param judging whether the instance has exited, and the planner does not know yet if it made progress on its queue.
- *     The queue must then be read again
+ * @param judging whether a run has ended, and the planner does not know yet if that run acknowledged a kanban. The
+ *     queue must then be read again
  */
 record SingleInstanceOutcome(
         List<Action> actions,

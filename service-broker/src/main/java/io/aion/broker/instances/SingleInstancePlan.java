@@ -12,9 +12,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Plans the starts and stops of one microservice instance in services.yml. An object is used for a single plan, and
- * {@code memory} carries state from one plan to the next. A run is one execution of the instance, concurrent runs are
- * copies, and a fingerprint identifies the definition that a run was started with.
+ * Plans the starts and stops of one microservice instance that services.yml defines. An object makes a single plan, and
+ * {@link InstancePlannerState} carries over to the next plan. A run is one execution of the instance. Concurrent runs
+ * are called copies. A fingerprint identifies the definition that a run was started with.
  *
  * <p>The mode says when the instance runs: {@code ALWAYS}, at an {@code INTERVAL}, once at {@code STARTUP}, or
  * {@code ON_DEMAND} when a kanban (message) waits.
@@ -77,7 +77,7 @@ final class SingleInstancePlan {
                 evaluating);
     }
 
-    /** Updates the memory from the observed runs, which also restores it after a restart of the service broker. */
+    /** Updates the state from the observed runs. This also restores the state after a restart of the service broker. */
     private void updateMemory() {
         memory.emptySince = Optional.empty();
         if (backlog instanceof Backlog.Known known && known.consumers() > 0) {
@@ -91,7 +91,7 @@ final class SingleInstancePlan {
         }
         memory.everStarted = true;
         Run latest = runs.stream().max(Comparator.comparing(Run::started)).orElseThrow();
-        // A run that AION stopped does not count, since it belonged to an earlier AION process or definition.
+        // Ignore a run that AION stopped: it belonged to an earlier AION process or to an earlier definition.
         if (memory.lastFingerprint.isEmpty() && !latest.stopping()) {
             memory.lastFingerprint = Optional.of(latest.fingerprint());
         }
@@ -100,7 +100,8 @@ final class SingleInstancePlan {
             memory.nextDue =
                     Optional.of(latest.started().plus(desired.interval().get()));
         }
-        // Reset the backoff once minCopies runs are stable. Fewer would let healthy copies hide one that keeps failing.
+        // Reset the backoff only when minCopies runs are stable, so that healthy copies can't hide a copy that keeps
+        // failing.
         live.stream()
                 .map(run -> run.started().plus(limits.stableAfter()))
                 .sorted()
@@ -129,8 +130,8 @@ final class SingleInstancePlan {
     }
 
     /**
-     * Updates the backoff and the crash streak for an ended run, unless its verdict is still open. An exit that AION
-     * requested ({@code asked}) is not a failure.
+     * Updates the backoff and the crash streak for an ended run, unless its verdict is still undecided. An exit that
+     * AION requested is not a failure.
      */
     private void processExit(Run run, Exit exit) {
         boolean failed = desired.mode() == Mode.ALWAYS || !exit.success();
@@ -167,7 +168,7 @@ final class SingleInstancePlan {
             case Verdict.Undecided open -> throw new IllegalStateException("an open verdict teaches nothing");
             case Verdict.Progressed(Optional<Head> head) -> {
                 memory.backoff = FailureState.cleared(head);
-                // Other copies may have done the work while this one exits immediately every time, so back off.
+                // The progress may be due to other copies, while this copy fails at every start. Back off to be safe.
                 boolean unsure = !live.isEmpty() && !exit.success();
                 if (desired.mode() == Mode.ALWAYS || unsure) {
                     memory.backoff = memory.backoff.withFailure(exit.ended(), duration, limits);
@@ -209,8 +210,8 @@ final class SingleInstancePlan {
     }
 
     /**
-     * Stops or changes the runs that no longer match services.yml. A {@code STARTUP} instance runs once per
-     * fingerprint, so {@code lastFingerprint} is cleared to let it start again.
+     * Stops or updates the runs that no longer match services.yml. A {@code STARTUP} instance runs only once per
+     * fingerprint, so clearing {@code lastFingerprint} lets it start again later.
      */
     private void planStops() {
         for (Run run : live) {
@@ -289,8 +290,8 @@ final class SingleInstancePlan {
     }
 
     /**
-     * Returns how many starts the waiting kanban need: one, or with {@code multiple} one per kanban that no starting
-     * copy will take.
+     * Returns how many starts the waiting kanban need. That is at most one, unless the instance may have several
+     * copies. Then each waiting kanban needs a copy, and copies that are still starting count toward that number.
      */
     private int startsForKanban() {
         if (!(backlog instanceof Backlog.Known known) || known.ready() == 0 || inBackoff(memory.backoff.kanbanTry())) {
@@ -309,8 +310,8 @@ final class SingleInstancePlan {
     }
 
     /**
-     * Advances the schedule of an interval instance. Several due times yield one start, or are skipped if no copy is
-     * free.
+     * Advances the schedule of an interval instance. If several start times have passed, they yield a single start. If
+     * all copies are still running, those starts are skipped.
      */
     private void updateSchedule() {
         if (desired.mode() != Mode.INTERVAL || desired.interval().isEmpty()) {

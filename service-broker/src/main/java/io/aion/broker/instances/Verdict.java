@@ -4,15 +4,21 @@ import io.aion.broker.instances.HeadInspection.Head;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The conclusion, after a microservice's process has exited, whether that run handled any kanban from its queue. */
+/**
+ * The conclusion about an ended run (a process or pod) of a microservice: whether the run acknowledged any kanban from
+ * its queue.
+ */
 sealed interface Verdict {
 
     /**
-     * Undecided. Evaluate again at the time {@code look}, or when the result of the action {@code ask} is available.
+     * The evaluation must be repeated later.
+     *
+     * @param look when to evaluate again, if at a fixed time
+     * @param ask an inspection of the queue, whose result the next evaluation needs
      */
     record Undecided(Optional<Instant> look, Optional<Action> ask) implements Verdict {}
 
-    /** At least one kanban was acknowledged. */
+    /** At least one kanban was acknowledged. {@code head} is the first kanban of the queue, if it was inspected. */
     record Progressed(Optional<Head> head) implements Verdict {}
 
     /**

@@ -14,7 +14,10 @@ final class WakeUp {
         this.now = now;
     }
 
-    /** Returns whether the given time has been reached. If not, it is registered as a wake-up time. */
+    /**
+     * Returns whether the given time has been reached. If not, also records the time as a candidate for the next
+     * wake-up.
+     */
     boolean isDue(Instant time) {
         if (!time.isAfter(now)) {
             return true;

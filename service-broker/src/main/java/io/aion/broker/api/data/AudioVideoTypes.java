@@ -4,7 +4,8 @@ import java.util.Locale;
 import org.springframework.http.MediaTypeFactory;
 
 /**
- * Detects video and audio files by name. This is safe, because browsers never execute content with these media types.
+ * Detects video and audio files by their file name. Trusting the name is safe, because browsers never execute content
+ * with these media types.
  */
 final class AudioVideoTypes {
 
@@ -12,7 +13,7 @@ final class AudioVideoTypes {
 
     /** Returns the media type of a video or audio file, or an empty string for other files. */
     static String typeOf(String name) {
-        // Not all browsers play the audio/x-* types that Spring returns.
+        // Spring returns types such as audio/x-wav, which not all browsers play. Use audio/wav instead.
         String type = MediaTypeFactory.getMediaType(name.toLowerCase(Locale.ROOT))
                 .map(Object::toString)
                 .orElse("")

@@ -46,7 +46,10 @@ public final class DataController {
         this.links = new DataLinks(token, clock);
     }
 
-    /** Returns the file for a signed link from {@code GET /api/kanban/{id}}. */
+    /**
+     * Returns the file for a signed link from {@code GET /api/kanban/{id}}. The link contains the path, its expiry time
+     * ({@code until}) and its signature ({@code proof}).
+     */
     @GetMapping("/api/data")
     @Answers(as = "*/*")
     public void file(
@@ -101,8 +104,9 @@ public final class DataController {
     }
 
     /**
-     * Returns the requested range if there is exactly one. Otherwise the whole file is sent, as RFC 9110 section 14.2
-     * allows. This also applies to {@code If-Range}, because these files have no validator.
+     * Returns the requested range if there is exactly one. Otherwise returns empty, and the whole file is sent, as RFC
+     * 9110 section 14.2 allows. A request with {@code If-Range} also gets the whole file, because these files have no
+     * ETag or date to compare.
      */
     private static Optional<HttpRange> range(HttpServletRequest request) {
         try {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Opens files below {@code AION_HOME/Data}. Each folder is opened relative to its parent without following links, so a
- * microservice can't redirect the path outside {@code Data}, even by swapping a folder concurrently.
+ * Opens files below {@code AION_HOME/Data}. Each folder is opened relative to its parent, without following symbolic
+ * links. A microservice therefore can't redirect the path outside {@code Data}, even by swapping a folder concurrently.
  */
 final class DataFolder {
 
@@ -91,6 +91,7 @@ final class DataFolder {
         return folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
     }
 
+    /** Returns the path relative to the root, or throws if it is outside the root or too deep. */
     private Path relativize(String path) throws IOException {
         try {
             Path full = root.resolve(path).normalize();

@@ -28,6 +28,7 @@ final class ImageTypes {
 
     /** Returns the media type of an image, or an empty string for other content. */
     static String typeOf(ByteBuffer bytes) {
+        // ISO 8859-1 maps each byte to the character with the same value, so the patterns can match bytes.
         String begin = new String(bytes.array(), 0, Math.min(MAGIC_BYTES, bytes.limit()), StandardCharsets.ISO_8859_1);
         return SIGNATURES.stream()
                 .filter(kind -> kind.begin().matcher(begin).lookingAt())

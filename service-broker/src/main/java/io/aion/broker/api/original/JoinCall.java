@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The {@code JoinMasterAion} stream of one aion-core worker. When the stream ends, the worker exits and forgets its
- * configuration.
+ * The gRPC stream {@code JoinMasterAion} of one worker device that runs aion-core, the original AION. When the stream
+ * ends, the worker exits and forgets its configuration.
  */
 final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Connection {
 
@@ -64,7 +64,8 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
     }
 
     /**
-     * Sends the worker's configuration if it has changed. The worker restarts all its microservices on every message.
+     * Sends the worker's configuration, but only if it has changed: the worker restarts all its microservices on every
+     * message.
      */
     @Override
     public synchronized void send(ServicesFile part) {

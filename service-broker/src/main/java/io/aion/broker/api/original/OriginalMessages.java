@@ -73,7 +73,7 @@ final class OriginalMessages {
     static final Message SERVICES =
             new Message(new Member(1, "response", RESPONSE), new Member(2, "status", new TextMap(TEXT)));
 
-    /** A worker's status. It is sent first without {@code started}, and then on each change. */
+    /** A worker's status. The worker sends it first without {@code started}, and then whenever it changes. */
     static final Message NODE_META = new Message(
             new Member(1, "name", TEXT), new Member(2, "address", TEXT), new Member(3, "started", new TextMap(FLAG)));
 

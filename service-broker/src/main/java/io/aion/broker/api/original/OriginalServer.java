@@ -45,13 +45,13 @@ public final class OriginalServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OriginalServer.class);
 
     /**
-     * How often to check for changed configurations and send them to the workers. This polls, because no event reports
-     * a change that affects only a worker.
+     * How often to check for changed configurations and send them to the workers. Polling is needed, because a change
+     * that affects only a worker raises no event.
      */
     private static final Duration DELIVERY_INTERVAL = Duration.ofMillis(200);
     /**
-     * The keep-alive interval and timeout. aion-core workers never ping, so a dead one is detected after twice this
-     * time.
+     * The keep-alive interval, and also the keep-alive timeout. aion-core workers never ping, so the server detects a
+     * dead worker after twice this time.
      */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
     /** The maximum number of concurrent calls per connection. aion-core clients make only one. */

@@ -67,7 +67,7 @@ final class OriginalSetting {
                                 .toList()),
                 entry("privileged", service.privileged()),
                 entry("withoutKanban", service.withoutKanban()),
-                // Without it, the worker's pods would go to any node.
+                // Without targetNode, the worker's pods could be scheduled on any node.
                 entry("targetNode", worker),
                 entry(
                         "resources",

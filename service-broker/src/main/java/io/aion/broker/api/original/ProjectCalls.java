@@ -22,9 +22,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Implements the gRPC service {@code projectpb.Project}, which the aionctl of aion-core (the original AION) calls. A
- * setting is that protocol's form of services.yml. That aionctl prints only the {@code message} field of a response, so
- * the field must contain all details.
+ * Implements the gRPC service {@code projectpb.Project}, which the aionctl of aion-core (the original AION) calls. In
+ * that protocol, a <em>setting</em> is the content of a services.yml.
+ *
+ * <p>aion-core's aionctl prints only the {@code message} field of a response, so that field must contain all details.
  */
 final class ProjectCalls {
 
@@ -41,9 +42,9 @@ final class ProjectCalls {
         this.instances = instances;
     }
 
-    /** Replaces the whole file. */
+    /** Replaces the whole services.yml with the setting. */
     Map<String, Object> apply(Map<String, Object> setting) {
-        // aion-core's aionctl turns any unrelated YAML or JSON file into an empty setting.
+        // Reject an empty setting: aion-core's aionctl sends one for any YAML or JSON file that is not a services.yml.
         if (names(setting).isEmpty()) {
             return failed(List.of("error: the file has no microservices; is it a services.yml?"
                     + " To run nothing, apply 'microservices: {}' with the aionctl of this AION"));
@@ -77,6 +78,7 @@ final class ProjectCalls {
     private Map<String, Object> replace(byte[] text, Predicate<byte[]> expected) {
         Applied applied;
         try {
+            // The argument false means that this is not a rollback.
             applied = apply.apply(text, false, expected, new Author("", "original"));
         } catch (ApplyException e) {
             return failed(List.of("error: " + e.getMessage()));
@@ -99,8 +101,8 @@ final class ProjectCalls {
     }
 
     /**
-     * Formats a fault with its YAML keys instead of a line number, because the caller has never seen the generated
-     * text.
+     * Formats an error or warning with its path of YAML keys. A line number would be useless, because the caller has
+     * never seen the generated text.
      */
     private static String formatFault(String keys, Fault fault) {
         return (keys.isEmpty() ? "" : keys + ": ") + fault.severity().name().toLowerCase(Locale.ROOT) + ": "

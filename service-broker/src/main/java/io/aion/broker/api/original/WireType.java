@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A proto3 type whose values are the Java types of a YAML document: String, Integer, Boolean, List and Map. aion-core's
- * messages have the structure of {@code services.yml}, so one table of field numbers and keys converts in both
- * directions.
+ * A proto3 type that is read and written without generated code. Its values have the Java types of a YAML document:
+ * String, Integer, Boolean, List and Map.
+ *
+ * <p>The messages of aion-core, the original AION, have the same structure as {@code services.yml}. One table of field
+ * numbers and YAML keys is therefore enough to convert in both directions.
  */
 sealed interface WireType {
 
@@ -146,7 +148,7 @@ sealed interface WireType {
 
         @Override
         public void write(Field.Builder field, Object value) {
-            // Write default values too, because Go reads a missing message as nil.
+            // Write each value even if it is the default, because Go reads a missing message as nil.
             new TreeMap<>((Map<?, ?>) value).forEach((key, each) -> {
                 Field.Builder keyField = Field.newBuilder();
                 Field.Builder valueField = Field.newBuilder();

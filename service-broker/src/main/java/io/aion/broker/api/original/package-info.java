@@ -1,4 +1,7 @@
-/** The gRPC services for aion-core's aionctl and workers. These classes are loaded only if the port is enabled. */
+/**
+ * The gRPC services for the aionctl and the workers of aion-core, the original AION. These classes are loaded only if
+ * the port is enabled.
+ */
 @NullMarked
 package io.aion.broker.api.original;
 
