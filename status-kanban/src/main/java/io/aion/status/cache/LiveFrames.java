@@ -14,16 +14,17 @@ import org.springframework.data.redis.serializer.RedisSerializer;
 public final class LiveFrames {
 
     /**
-     * The polling interval. With a blocking command, a few viewers would occupy all the connections that static kanban
-     * need.
+     * The polling interval. A blocking command is not an option: a few viewers would then occupy all pooled Redis
+     * connections, which are also needed for static kanban.
      */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
     private static final int MAX_POLLS = 40;
 
     /**
-     * Returns the frame unless the caller already has it. Setting the second key asks the instance to write every
-     * frame. SELECT applies only within the script.
+     * Returns the frame in KEYS[1], unless its first 36 bytes equal the frame ID in ARGV[1]. Also keeps KEYS[2] alive,
+     * which tells the instance that someone is watching and that it must write every frame. SELECT applies only within
+     * the script.
      */
     private static final RedisScript<byte[]> READ_NEW = RedisScript.of("""
             redis.call('SELECT', 0)

@@ -13,8 +13,8 @@ public final class RedisConnections {
 
     private static final int CONNECTIONS = 8;
     /**
-     * The socket timeout of blocking commands. Such a command waits for new static kanban (values that are stored by
-     * topic) for as long as the property {@code static-kanban.recheck} says, so this timeout must be longer.
+     * The socket timeout of blocking commands. It must be longer than the property {@code static-kanban.recheck}, which
+     * sets how long such a command waits for new static kanban (values that are stored by topic).
      */
     private static final int BLOCKING_MILLIS = 15_000;
 

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures how often each instance keeps its {@code cycle}, the period within which it must send or handle a kanban.
+ * Measures how often each instance meets its {@code cycle}, the period within which it must send or handle a kanban.
  * Times are in epoch microseconds. Not thread-safe.
  */
 public final class CycleBoard {
 
-    /** Each measured instance takes about 100 KB. No device can sustain more cycles than this. */
+    /**
+     * The maximum number of measured instances. Each takes about 100 KB of memory, and no device is fast enough to run
+     * more instances with a cycle.
+     */
     private static final int MAX_INSTANCES = 100;
 
     private Map<Instance, CycleMeter> meters = Map.of();
@@ -48,7 +51,7 @@ public final class CycleBoard {
     }
 
     /**
-     * Records that an instance finished a kanban. Times that it did not report are 0.
+     * Records that an instance finished a kanban. A time is 0 if the instance did not report it.
      *
      * @param parents the IDs of the inputs from which the kanban was produced
      * @param entered when the handler was called
@@ -96,10 +99,10 @@ public final class CycleBoard {
      * @param waits the wait times of the instances whose processes could be sampled
      */
     public void tick(long now, long elapsed, boolean reading, Map<Instance, ProcessWaits> waits) {
-        // This stops readUntil at the last kanban while the log is not being read.
+        // While the log is not being read, keep readUntil (below) at the send time of the last kanban.
         lastRead = reading ? lastRead : now;
-        // Estimate up to which send time the log has been read: that of the last kanban, plus the time since it was
-        // read. A lagging log reader must not make later kanban look missing.
+        // Estimate how far the log has been read: the send time of the last kanban, plus the time since that kanban was
+        // read. Using the current time instead would make kanban look missing whenever the reader lags.
         long readUntil = Math.min(now, lastSent + now - lastRead);
         meters.forEach((instance, meter) -> meter.tick(now, elapsed, readUntil, waits.get(instance)));
     }

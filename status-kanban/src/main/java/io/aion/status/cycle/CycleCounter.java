@@ -6,9 +6,15 @@ package io.aion.status.cycle;
  */
 sealed interface CycleCounter permits SourceCycles, ReceiverCycles {
 
-    /** An instance counts as stalled once it has been inactive for one cycle plus this many microseconds. */
+    /**
+     * An instance counts as being at a standstill once it has been inactive for one cycle plus this many microseconds.
+     */
     long STANDSTILL = 1_000_000;
 
-    /** Counts the cycles without a kanban, up to the time until which the log has been read. */
+    /**
+     * Counts the cycles for which no kanban has appeared in the log.
+     *
+     * @param readUntil the time up to which the log has been read
+     */
     void countMissing(long readUntil);
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CycleMeter {
 
-    /** The maximum time by which log entries can be out of order, in microseconds. */
+    /** The maximum time by which log entries can be out of order. */
     private static final long MAX_REORDER = 1_000_000;
     /** A kanban that is this much older than its predecessor indicates that the clock was set back. */
     private static final long MIN_SET_BACK = 10_000_000;
@@ -32,10 +32,10 @@ final class CycleMeter {
     private static final int MAX_OPEN = 120;
     /** The size of the ring buffer, which covers four seconds at 1,000 kanban a second. */
     private static final int RECENT = 4_096;
-    /** The number of cycles before and after the longest delay whose kanban times are stored with it. */
+    /** The longest delay is stored with the completion times of the kanban this many cycles before and after it. */
     private static final int NEARBY = 4;
 
-    /** The maximum number of such times on each side of the delay. */
+    /** The maximum number of completion times stored on each side of the longest delay. */
     private static final int MAX_NEARBY = 16;
 
     private record Second(
@@ -43,8 +43,8 @@ final class CycleMeter {
 
     private final Instance instance;
     /**
-     * Whether the instance only sends. It must then send once per cycle, whereas a receiver must handle each kanban
-     * within a cycle.
+     * Whether the instance is a source, which only sends. A source must send once per cycle, whereas a receiver must
+     * handle each kanban within a cycle.
      */
     private final boolean source;
 
@@ -97,7 +97,7 @@ final class CycleMeter {
         }
     }
 
-    /** Stops waiting for a kanban that was handled without an output, so that its completion time is unknown. */
+    /** Stops waiting for a kanban that was handled without an output. Its completion time is unknown. */
     void unanswered(String id) {
         if (counter instanceof ReceiverCycles receiver) {
             receiver.unanswered(id);
@@ -165,8 +165,8 @@ final class CycleMeter {
     }
 
     /**
-     * Determines the causes of a second's late cycles, and adds it to the window. Drops a late second during the
-     * warm-up.
+     * Determines the causes of a second's late cycles, and adds the second to the window. A second with late cycles is
+     * discarded if it ends during the warm-up.
      */
     private void close(Second second) {
         CycleTally tally = second.tally();

@@ -4,22 +4,24 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-// A cycle is the period within which a microservice must send or handle each kanban. A step is one time slot of the
-// statistics, usually a minute.
 /**
- * How well one instance has kept its cycle over the last 60 steps. A value is {@code null} if it is unknown or the
- * event has not occurred.
+ * How well one instance has met its cycle, the period within which it must send or handle each kanban. The statistics
+ * cover the last 60 steps, where a step is usually one minute. A value is {@code null} if it is unknown or the event
+ * has not occurred.
  *
+ * @param number the instance number
  * @param source whether the instance sends on its own timer; otherwise each kanban that it receives is a cycle
  * @param cycleMs the length of a cycle
  * @param goal the percentage of cycles that must be on time
  * @param onTime the percentage of cycles that were on time, rounded down
  * @param belowGoal whether more cycles were late than the goal allows; the first minute is evaluated as a full minute
  * @param seconds the duration of the measurement, at most 60 steps
+ * @param cycles the number of measured cycles
+ * @param late the number of late cycles
  * @param causes the causes of the late cycles, most frequent first
  * @param rival the busiest other program when the instance last waited for a CPU core; empty if unknown
- * @param processSeen whether AION can sample the process, which is required to detect the causes {@code core} and
- *     {@code collector}
+ * @param processSeen whether AION can sample the process, which is required to detect waits for a CPU core and for the
+ *     garbage collector
  * @param stepSeconds the length of a step: one minute, or one cycle if that is longer
  * @param lateByStep the number of late cycles in each of the 60 steps, oldest first
  * @param lastLateAt when a cycle was last late
@@ -45,7 +47,7 @@ public record CycleState(
         @Nullable Instant lastLateAt,
         @Nullable Instant clockJumpedAt) {
 
-    /** The number of late cycles with one cause, which is a {@link DelayCause#word}. */
+    /** The number of late cycles that had one cause. The cause is given as its {@link DelayCause#word}. */
     public record CauseCount(String cause, long late) {}
 
     /**
@@ -53,7 +55,7 @@ public record CycleState(
      *
      * @param longestAt when the longest delay ended
      * @param longestCause the cause of the longest delay; null if even that cycle was on time
-     * @param nearbyMs the completion times of the surrounding kanban, relative to the start of that cycle
+     * @param nearbyMs the completion times of the kanban around the longest delay, relative to the start of that delay
      */
     public record Delays(
             double p50Ms,

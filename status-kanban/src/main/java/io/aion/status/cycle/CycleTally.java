@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * which the instance must send or handle a kanban (message).
  *
  * <p>Every cycle has a delay, even if it is on time. For a receiver, that is the time from sending a kanban until it is
- * handled. For a sender, it is the time from the start of the cycle until it sends. All times are in microseconds.
+ * handled. For a source, which only sends, it is the time from the start of the cycle until the kanban is sent. All
+ * times are in microseconds.
  */
 final class CycleTally {
 
@@ -28,8 +29,8 @@ final class CycleTally {
     long cycles;
     long late;
     /**
-     * How far the instance fell behind, in microseconds. The caller blames a cause only if it explains most of this
-     * time.
+     * How far the instance fell behind its schedule. A wait for a CPU core or for the garbage collector is accepted as
+     * the cause only if it explains most of this time.
      */
     long lostMicros;
 

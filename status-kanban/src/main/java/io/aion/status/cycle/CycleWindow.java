@@ -27,14 +27,13 @@ final class CycleWindow {
 
     private final long step;
     private final Deque<CycleTally> steps = new ArrayDeque<>(List.of(new CycleTally()));
-    /** The microseconds since measuring began, by a monotonic clock. */
+    /** The time since measuring began, by a monotonic clock. */
     private long elapsed;
-    /** The elapsed microseconds at the first cycle, or -1 before it. */
+    /** The value of {@link #elapsed} at the first cycle, or -1 until there is one. */
     private long firstCycle = -1;
 
     private long lastLateAt;
     private long jumpedAt;
-    /** The value of {@link #elapsed} at the last clock jump. */
     private long jumpedAge;
 
     CycleWindow(long cycle) {
@@ -71,8 +70,10 @@ final class CycleWindow {
     }
 
     /**
-     * Sums up the window. {@code source} is whether the instance sends on its own timer, and {@code processSeen} is
-     * whether AION can sample its process to find the causes of delays.
+     * Returns the statistics of the whole window.
+     *
+     * @param source whether the instance sends on its own timer
+     * @param processSeen whether AION can sample the instance's process to find the causes of delays
      */
     CycleState state(Instance instance, Cycle cycle, boolean source, boolean processSeen) {
         CycleTally all = new CycleTally();
@@ -84,7 +85,7 @@ final class CycleWindow {
         long measured = firstCycle < 0 ? 0 : Math.min(elapsed - firstCycle + SECOND, STEPS * step);
         // Extrapolate to a full minute. Otherwise a single late cycle during startup would miss the goal.
         double cycles = all.cycles * Math.max(1, (double) MINUTE / Math.max(SECOND, measured));
-        // The goal is the percentage of cycles that must be on time. Whether it is missed is computed in thousandths of
+        // The goal is the percentage of cycles that must be on time. The argument belowGoal compares in thousandths of
         // a percent, so that floating-point error can't tip the result.
         return new CycleState(
                 instance.service(),
@@ -116,6 +117,7 @@ final class CycleWindow {
      */
     private static double percent(long part, long all) {
         long thousandths = part * 100_000 / all;
+        // Keep three decimals from 99.9%, two from 99%, and otherwise one.
         int unit = thousandths >= 99_900 ? 1 : thousandths >= 99_000 ? 10 : 100;
         return (thousandths - thousandths % unit) / 1_000.0;
     }

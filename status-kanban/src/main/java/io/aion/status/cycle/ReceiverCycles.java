@@ -10,16 +10,17 @@ import org.jspecify.annotations.Nullable;
  * returns within the cycle length after the kanban was sent. Both events are read from the log, in either order, and
  * matched by the kanban's ID. Times are in microseconds.
  *
- * <p>The handler starts at {@code entered} and returns at {@code left}. The microservice reports these times with an
- * output, or in a receipt if there is no output. Each late cycle gets a cause: a slow handler, a wait in the queue, or
- * a standstill, in which the instance did nothing for more than {@link #STANDSTILL}. A tally holds the counts of one
- * second, and its {@code lostMicros} is how far the instance fell behind.
+ * <p>The microservice reports when its handler started and ended. It sends these times with an output or, if there is
+ * no output, in a log entry called a receipt.
+ *
+ * <p>Each late cycle gets a cause: a slow handler, a wait in the queue, or a standstill, in which the instance did
+ * nothing for more than {@link #STANDSTILL}. The counts go into one {@link CycleTally} per second.
  */
 final class ReceiverCycles implements CycleCounter {
 
     /**
-     * A kanban that is still unfinished this many microseconds after its cycle counts as late. Receipts can take
-     * seconds to arrive.
+     * A kanban counts as late if it is still unfinished this long after its cycle has ended. The margin is large
+     * because receipts can take seconds to arrive.
      */
     private static final long OVERDUE = 10_000_000;
     /** Covers {@link #OVERDUE} at 1,000 kanban per second, and takes about 2 MB when full. */
@@ -28,11 +29,11 @@ final class ReceiverCycles implements CycleCounter {
     private static final int MAX_OVERDUE = 256;
 
     /**
-     * An in-memory sender logs its kanban in batches, so its log entries may lag several batches behind the receiver's.
+     * Kanban that are sent as transient messages ({@code inMemory}) are logged in batches, so the sender's log entries
+     * may lag several batches behind the receiver's.
      */
     private static final int MAX_UNMATCHED = 2_048;
 
-    /** When a handler call started and returned. */
     private record Run(long entered, long left) {}
 
     private final long cycle;
@@ -46,8 +47,8 @@ final class ReceiverCycles implements CycleCounter {
     private final LinkedHashMap<String, Run> unmatched = new LinkedHashMap<>();
 
     /**
-     * When the handler last returned. It stays 0 for a program that does not report which inputs it has handled, whose
-     * cycles can't be counted.
+     * When the handler last returned. It stays 0 if the program does not report which inputs it has handled. The cycles
+     * of such a program can't be counted.
      */
     private long lastLeft;
     /** When the last finished kanban was sent. */
@@ -76,8 +77,8 @@ final class ReceiverCycles implements CycleCounter {
     }
 
     /**
-     * Records a handler call. A call with several outputs is reported for each, with the same {@code left}, and counts
-     * once.
+     * Records a handler call. A call with several outputs is reported once per output, always with the same end time,
+     * and counts only once.
      */
     void handled(String id, long entered, long left) {
         Long sent = pending.remove(id);
@@ -109,7 +110,7 @@ final class ReceiverCycles implements CycleCounter {
         }
     }
 
-    /** Counts a handled kanban as on time or late, and attributes a delay to the handler, the queue or a stall. */
+    /** Counts a handled kanban as on time or late, and attributes a delay to the handler, the queue or a standstill. */
     private void count(long sent, long entered, long left) {
         CycleTally tally = tallies.apply(left);
         long delay = Math.max(0, left - sent);
@@ -170,7 +171,7 @@ final class ReceiverCycles implements CycleCounter {
         }
         DelayCause cause;
         if (sent < lastSent) {
-            cause = DelayCause.HANDLER; // Later kanban are done, so the handler gave this one up.
+            cause = DelayCause.HANDLER; // Later kanban are done, so the handler failed on this one.
         } else if (now - lastLeft > cycle + OVERDUE) {
             cause = DelayCause.STANDSTILL;
         } else {

@@ -7,12 +7,12 @@ import java.util.function.LongFunction;
  * its own timer. All times are in microseconds.
  *
  * <p>The kanban log does not record when a kanban was due, so the first kanban sets the cycle boundaries. A kanban that
- * arrives before the next cycle begins is early, and moves that boundary to its own time. A silence that overruns a
- * whole cycle by more than {@link #STANDSTILL} counts as a stall.
+ * is sent before the next cycle begins is early, and that cycle then begins at its send time. A gap of more than one
+ * cycle plus {@link #STANDSTILL} counts as a standstill.
  */
 final class SourceCycles implements CycleCounter {
 
-    /** The time within which a kanban appears in the log, even on a busy device, in microseconds. */
+    /** The time within which a kanban appears in the log, even on a busy device. */
     private static final long LOG_LAG = 5_000_000;
     /** The time that a program gets to start and send its first kanban. */
     private static final long STARTUP_GRACE = 30_000_000;
@@ -22,20 +22,21 @@ final class SourceCycles implements CycleCounter {
     private final long cycle;
     private final long since;
     private final LongFunction<CycleTally> tallies;
-    /** When the next cycle that needs a kanban begins; 0 before the first. */
+    /** When the next cycle that needs a kanban begins; 0 until the cycle boundaries are set. */
     private long due;
     /** When the first cycle after the last kanban began. */
     private long gapStart;
     /**
-     * The uncounted sum of the intervals that ended with an early kanban. Each full cycle in it counts as one on-time
-     * cycle, so sending more often does not improve the result. It starts at half a cycle, to round to the nearest
-     * count.
+     * The sum of the intervals that ended with an early kanban and have not been counted yet. Whenever the sum reaches
+     * a full cycle, one on-time cycle is counted. For example, a source that sends ten times per cycle gets one on-time
+     * cycle, not ten. The sum starts at half a cycle, so that the count is rounded to the nearest number.
      */
     private long covered;
 
     /**
-     * Creates a counter that measures from the time {@code since}. {@code tallies} returns the statistics of the second
-     * that contains a given time.
+     * Creates a counter.
+     *
+     * @param tallies returns the counts of the second that contains a given time
      */
     SourceCycles(long cycle, long since, LongFunction<CycleTally> tallies) {
         this.cycle = cycle;
@@ -63,7 +64,7 @@ final class SourceCycles implements CycleCounter {
         } else {
             boolean stalled = at - gapStart > cycle + STANDSTILL;
             countMissed(at, stalled ? DelayCause.STANDSTILL : DelayCause.PROGRAM);
-            // A restarted program has new cycle boundaries.
+            // After a standstill the program may have restarted, so this kanban sets new cycle boundaries.
             due = stalled ? at : due;
             tallies.apply(at).onTime(at - due, at);
         }

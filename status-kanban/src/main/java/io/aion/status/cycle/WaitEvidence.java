@@ -18,7 +18,10 @@ final class WaitEvidence {
     private static final double MAX_BASELINE = 50_000;
     /** The weight of the newest second in the moving average of the normal wait. */
     private static final double SMOOTHING = 0.2;
-    /** The fraction of the lost time that a cause must explain. The program needs the rest to resume its work. */
+    /**
+     * The fraction of the lost time that a cause must explain. It is below 1, because a program also needs time to
+     * resume its work after a wait.
+     */
     private static final double MIN_SHARE = 0.75;
 
     /** The mean wait for a core, in microseconds, while no cycle is late. */
@@ -29,8 +32,7 @@ final class WaitEvidence {
     /**
      * Overrides the causes of a second's late cycles if the process's waits explain most of the lost time.
      *
-     * @param second the counts of that second. If no core was free, its {@code rival} is set to the busiest other
-     *     program
+     * @param second the counts of that second. If no core was free, the busiest other program is recorded there too
      * @param waits the wait times, or {@code null} if the process could not be sampled
      */
     void attribute(CycleTally second, @Nullable ProcessWaits waits) {

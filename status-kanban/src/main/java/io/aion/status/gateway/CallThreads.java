@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 final class CallThreads {
 
     /**
-     * The number of pooled threads, enough for the concurrent calls of a busy device. Netty keeps buffers per writing
-     * thread, and allocating them for every call caused a third of all-in-one's garbage.
+     * The number of pooled threads, enough for the concurrent calls of a busy device. Threads are reused because Netty
+     * keeps buffers per writing thread. Allocating those buffers for every call would cause a third of the garbage when
+     * all of AION runs in one process.
      */
     private static final int POOL_SIZE = 16;
 

@@ -8,18 +8,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Detects kanban that crash a microservice, by counting how often it disconnected while holding each one. gRPC does not
- * reveal which kanban was the cause, so a kanban is given up (moved to the dead-letter queue) only after a crash during
- * which it was the only one delivered.
+ * Detects kanban that crash a microservice. For each kanban, it counts how often the microservice disconnected before
+ * handling it. gRPC does not reveal which kanban was the cause. A kanban is therefore moved to the dead-letter queue
+ * only after a crash during which it was the only one delivered.
  */
 final class CrashCounts {
 
     /**
-     * The maximum number of suspected kanban. For comparison, 64 receivers with 64 unhandled kanban each hold 4,096.
+     * The maximum number of tracked kanban. It is ample: 64 receivers with 64 unhandled kanban each hold only 4,096.
      */
     private static final int MAX_SUSPECTS = 10_000;
     /**
-     * The minimum number of attempts. A single disconnect with several kanban outstanding does not identify the cause.
+     * The lowest usable attempt limit. The first disconnect may involve several kanban, so a second attempt is needed
+     * to identify the cause.
      */
     static final int MIN_ATTEMPTS = 2;
     /**
@@ -54,8 +55,8 @@ final class CrashCounts {
     /**
      * Records a disconnect.
      *
-     * @param held the unhandled kanban that the instance held; a kanban can use up its last attempt only if it was the
-     *     only one
+     * @param held the kanban that were delivered but not handled. A kanban uses up its last attempt only if it is alone
+     *     in this list
      */
     synchronized void recordDisconnect(Instance instance, List<Delivery> held) {
         int max = held.size() == 1 ? attempts : attempts - 1;
@@ -76,8 +77,8 @@ final class CrashCounts {
     }
 
     /**
-     * Returns whether to give the kanban up. If so, all counts of the instance are reset, which clears the other
-     * suspects and lets an operator resend this one.
+     * Returns whether the kanban has used up its attempts and must be dead-lettered. If so, also resets all counts of
+     * the instance. That clears the other suspects, and lets an operator resend this kanban.
      */
     synchronized boolean shouldGiveUp(Instance instance, Delivery delivery) {
         if (count(instance, delivery) < attempts) {

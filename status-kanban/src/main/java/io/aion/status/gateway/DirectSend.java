@@ -29,7 +29,10 @@ public final class DirectSend implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectSend.class);
     /** The confirm timeout, which is short because a user is waiting for the response. */
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
-    /** How long to wait for the queue. A newly applied microservice gets its queue after 2 to 3 s. */
+    /**
+     * How long to wait for the queue. A microservice that was just added to {@code services.yml} gets its queue after 2
+     * to 3 s.
+     */
     private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(8);
     /** The overall time limit. Callers such as aionctl wait for 10 s. */
     private static final Duration TOTAL_TIMEOUT = Duration.ofMillis(9_500);
@@ -54,8 +57,10 @@ public final class DirectSend implements AutoCloseable {
     }
 
     /**
-     * Sends a kanban that starts a new flow, waits for the confirm, and returns the flow ID. May throw {@link KanbanRejectedException}
-     * or {@link KanbanRefused}.
+     * Sends a kanban that starts a new flow, waits for RabbitMQ's confirm, and returns the flow ID.
+     *
+     * @throws KanbanRejectedException if RabbitMQ does not accept it in time; a retry may succeed
+     * @throws KanbanRefused if it can't be delivered, for example because the instance has no queue
      */
     public String send(String service, int number, Kanban kanban) throws InterruptedException {
         String id = KanbanId.first(connections.clock());
@@ -81,6 +86,7 @@ public final class DirectSend implements AutoCloseable {
             throws InterruptedException {
         long sent = Micros.now(connections.clock());
         long start = System.nanoTime();
+        // The trail is the kanban's identity and timing. Its zeros and empty strings mean "absent".
         while (!trySend(
                 Target.before(service, number),
                 new OutboundKanban(kanban, UnknownFields.NONE),
@@ -110,7 +116,7 @@ public final class DirectSend implements AutoCloseable {
 
     /**
      * Checks that the instance's queue is bound. A new instance's exchange exists before its binding, and in between
-     * RabbitMQ would confirm the kanban but park it as unrouted.
+     * RabbitMQ would confirm the kanban but put it into the queue for unrouted kanban.
      */
     private void requireBinding(Target target) {
         try {

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class GatewayConnections implements AutoCloseable {
 
     /**
-     * How long closing waits for outstanding confirms. Their callers have already been told that the outcome is
-     * uncertain.
+     * How long closing waits for outstanding confirms. It is short because the senders have already been told that the
+     * outcome is uncertain.
      */
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
 
@@ -63,8 +63,9 @@ public final class GatewayConnections implements AutoCloseable {
         sending = BrokerConnection.open(address, "status-kanban send");
         receiving = BrokerConnection.openDirect(address, "status-kanban receive");
         senderSettings = SenderSettings.DEFAULT.withLimits(KanbanLimits.GRPC).withCloseWait(CLOSE_WAIT);
-        // The window is the maximum number of delivered but unhandled kanban. Prefetch one more, to detect that kanban
-        // are waiting for room. The gateway itself delivers kanban that may have caused a crash one at a time.
+        // The window size is the maximum number of delivered but unhandled kanban. Prefetch one more, so that the
+        // gateway notices when a kanban is waiting behind a full window. The prefetch need not shrink after a crash,
+        // because the gateway throttles those deliveries itself.
         readerSettings = ReaderSettings.DEFAULT
                 .withLimits(KanbanLimits.GRPC)
                 .withRemembered(settings.remembered())
@@ -85,7 +86,7 @@ public final class GatewayConnections implements AutoCloseable {
         return scheduler;
     }
 
-    /** Opens a sender that waits for a missing exchange, for an instance whose exchange the service broker creates. */
+    /** Opens a sender that waits if its exchange is missing, because the service broker may still be creating it. */
     KanbanSender sender() {
         return KanbanSender.open(sending, senderSettings.withWaitForExchange(true), clock);
     }
@@ -137,8 +138,8 @@ public final class GatewayConnections implements AutoCloseable {
                     + reason("a full queue or too many unconfirmed kanban before this one") + "); not sent, try again");
         }
         CompletableFuture<Void> confirm = accepted.get();
-        // The periodic tick of GatewayInstances is due earlier on the same scheduler, so adding this timeout does not
-        // wake the scheduler's thread.
+        // Scheduling this timeout is cheap. It does not wake the scheduler's thread, because the periodic tick of
+        // GatewayInstances is due earlier on the same scheduler.
         Future<?> timeout = scheduler.schedule(
                 () -> confirm.completeExceptionally(new KanbanRejectedException("RabbitMQ did not confirm in time ("
                         + reason("a full queue behind " + target.exchange() + ", or slow")

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages all instances that receive or send over gRPC, and runs the periodic tick that applies their timeouts. Each
- * instance has an {@link InstanceGate}, which holds its streams and its sender.
+ * instance has a session ({@link InstanceGate}), which holds its streams and its sender.
  */
 public final class GatewayInstances implements AutoCloseable {
 
@@ -109,12 +109,11 @@ public final class GatewayInstances implements AutoCloseable {
                         })));
     }
 
-    /** Determines which instance sent an output; see {@link Receivers#sender}. */
+    /** Determines which instance really sent an output; see {@link Receivers#sender}. */
     Instance sender(Instance named, InetAddress client) {
         return receivers.sender(named, client);
     }
 
-    /** Returns the instance's gate, creating it if necessary. */
     InstanceGate gate(Instance instance) {
         return gates.compute(instance, (key, known) -> {
             InstanceGate gate = known == null ? create(key) : known;
@@ -123,7 +122,6 @@ public final class GatewayInstances implements AutoCloseable {
         });
     }
 
-    /** Returns the instance's gate if it exists. */
     Optional<InstanceGate> existing(Instance instance) {
         return Optional.ofNullable(gates.get(instance));
     }
@@ -166,7 +164,7 @@ public final class GatewayInstances implements AutoCloseable {
     }
 
     /**
-     * Removes an idle gate. The check is repeated inside {@code computeIfPresent}, so that it can't race with a new
+     * Removes an idle session. The check is repeated inside {@code computeIfPresent}, so that it can't race with a new
      * call.
      */
     private void retire(Instance instance) {

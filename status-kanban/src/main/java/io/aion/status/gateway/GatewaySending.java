@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Dispatches a kanban that a microservice sends over gRPC. It is routed to the next services, treated as a terminate
- * request, or parked as unrouted.
+ * Dispatches a kanban that a microservice sends over gRPC. The kanban is routed to the next services, treated as a
+ * terminate request, or moved to the queue for unrouted kanban.
  */
 public final class GatewaySending {
 
@@ -68,7 +68,10 @@ public final class GatewaySending {
         return DONE;
     }
 
-    /** Returns the instance that a call names. Clients that don't know their number send 0, which means 1. */
+    /**
+     * Returns the instance that a call names. A client that does not know its instance number sends 0, which is treated
+     * as 1.
+     */
     static Instance instance(String service, int number) {
         if (service.isBlank()) {
             throw GrpcStatuses.invalid("the call names no microservice (microserviceName); is SERVICE_NAME set?");
@@ -80,15 +83,15 @@ public final class GatewaySending {
     }
 
     /**
-     * Returns the routing target. As in aion-core, a kanban goes to the device that it names if {@code services.yml}
-     * lists that device, and is routed locally otherwise.
+     * Returns the routing target. As in aion-core (this project's predecessor), a kanban goes to the device that it
+     * names if {@code services.yml} lists that device, and is routed locally otherwise.
      */
     private Target target(Instance sender, Kanban kanban) {
         String key = kanban.routingConnectionKey();
         String device = kanban.nextDeviceName();
         boolean local = device.isEmpty()
                 || device.equals(instances.deviceName())
-                // services.yml may have just changed.
+                // Reload before treating the device as unknown, because services.yml may have just changed.
                 || !(file.current().devices().containsKey(device)
                         || reload().devices().containsKey(device));
         return local
@@ -97,8 +100,8 @@ public final class GatewaySending {
     }
 
     /**
-     * Returns whether the sender is a known microservice. Throws if its number exceeds the scale, because its kanban
-     * would match only the default route.
+     * Returns whether the sender is a known microservice. Throws if its instance number exceeds the microservice's
+     * {@code scale}, because the kanban of such an instance would match only the default route.
      */
     private boolean isKnown(Instance sender) {
         // An instance that gets kanban from its queue is known, even if services.yml no longer lists it.

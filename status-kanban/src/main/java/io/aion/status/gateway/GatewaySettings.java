@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The settings of the gateway.
+ * The settings of the gateway, which relays kanban between RabbitMQ and the microservices that use gRPC.
  *
- * @param rules the rules for when a delivered kanban counts as handled
+ * @param rules the limits that determine when a delivered kanban counts as handled
  * @param confirmWithin how long RabbitMQ may take to confirm before the sender gets {@code UNAVAILABLE}
  * @param attempts how often a microservice may disconnect while holding the same kanban
- * @param remembered the number of handled kanban IDs to keep per receiver
+ * @param remembered the number of handled kanban IDs to keep per receiver, to detect duplicates
  * @param maxInstances the maximum number of active instances
  * @param maxReceivers the maximum number of open receive streams
  * @param keptFor how long to keep an instance that neither receives nor sends
  * @param maxMessageBytes the maximum size of a gRPC message
- * @param data the data directory, which is passed to microservices in their start kanban
+ * @param data the data directory, which is passed to microservices in the kanban that they can request at startup
  */
 public record GatewaySettings(
         DeliveryLimits rules,

@@ -131,9 +131,10 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Chooses the executor by call type. A unary call is read on the network thread, and {@link KanbanCalls} then
-     * passes it to a worker. By default, gRPC would wake a worker three times: for the headers, the message and the
-     * end. Streams always use a worker, because opening and closing them waits for RabbitMQ.
+     * Chooses the executor by call type. A unary call is read on the network thread (a {@code null} executor), and
+     * {@link KanbanCalls} then passes it to a worker thread once. By default, gRPC would wake a worker thread three
+     * times: for the headers, the message and the end of the call. Streams always use a worker thread, because opening
+     * and closing them waits for RabbitMQ.
      */
     private final class CallExecutorChooser implements ServerCallExecutorSupplier {
         @Override

@@ -9,7 +9,7 @@ import io.grpc.StatusRuntimeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Maps failures to gRPC statuses. The status is all that aion-core's clients check. */
+/** Maps failures to gRPC statuses. The clients of aion-core (this project's predecessor) check only the status. */
 final class GrpcStatuses {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcStatuses.class);

@@ -48,7 +48,10 @@ final class InstanceGate {
     private final GatewaySettings settings;
     private final KanbanOutcomes outcomes;
 
-    /** The delivery is empty for a start kanban, which the gateway creates itself. */
+    /**
+     * Tracks the outstanding kanban with their RabbitMQ deliveries. A start kanban has no delivery, because the gateway
+     * creates it.
+     */
     private final DeliveryLedger<Optional<Delivery>> ledger;
 
     private final Map<Long, ReceiveStream> streams = new LinkedHashMap<>();
@@ -125,7 +128,6 @@ final class InstanceGate {
         ReceiveStream.requeue(reader);
     }
 
-    /** Ends all streams of the instance. */
     void endAll(Status status) {
         streams().forEach(stream -> end(stream, status));
     }
@@ -160,10 +162,11 @@ final class InstanceGate {
             confirm = connections.send(
                     current, target, outbound, connections.monotonic().withWallTimes(output.trail()), deadline);
         } catch (RuntimeException | InterruptedException e) {
+            // Record the output as unconfirmed.
             onConfirm(output, false, false);
             throw e;
         }
-        // A client may send with another instance's number. The log then credits that instance with the output.
+        // A client may send with another instance's number. The log then attributes the output to that other instance.
         boolean unlogged = FinishedKey.read(target.routingKey())
                 .filter(key -> key.number() != instance.number())
                 .isPresent();
@@ -179,6 +182,7 @@ final class InstanceGate {
         });
     }
 
+    /** Marks the session as in use, which postpones its removal. */
     void touch() {
         lastUsed = System.nanoTime();
     }
@@ -241,9 +245,10 @@ final class InstanceGate {
     }
 
     /**
-     * Records the outcome of an output, and acknowledges the inputs that a confirmed output answers.
+     * Records the outcome of an output. If it was confirmed, acknowledges the input that it answers.
      *
-     * @param unlogged whether the log credits another instance, so that the live status must be told directly
+     * @param unlogged whether the log attributes the output to another instance. The live status then can't see in the
+     *     log that the input was handled, and is notified directly
      */
     private void onConfirm(PendingOutput<Optional<Delivery>> output, boolean confirmed, boolean unlogged) {
         List<OutstandingKanban<Optional<Delivery>>> answered = List.of();
@@ -261,8 +266,8 @@ final class InstanceGate {
     }
 
     /**
-     * Runs a task under the lock. Afterwards, acknowledges the kanban that the task listed as handled without an
-     * output.
+     * Runs a task under the lock. The task adds to the given list the kanban that count as handled without an output,
+     * and this method acknowledges them after releasing the lock.
      */
     private void runAndAck(Consumer<List<OutstandingKanban<Optional<Delivery>>>> work) {
         List<OutstandingKanban<Optional<Delivery>>> handled = new ArrayList<>();

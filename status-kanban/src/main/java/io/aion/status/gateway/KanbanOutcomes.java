@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether a kanban is delivered to a gRPC client or parked in the dead-letter queue. A delivered kanban is
- * acknowledged once it is handled. If the client disconnects first, that counts as a crash that the kanban may have
- * caused.
+ * Decides whether a kanban is delivered to a gRPC client or moved to the dead-letter queue. A delivered kanban is
+ * acknowledged once it is handled. If the client disconnects first, the disconnect is counted as a crash against the
+ * kanban.
  */
 final class KanbanOutcomes {
 
@@ -58,7 +58,8 @@ final class KanbanOutcomes {
     /**
      * Acknowledges handled kanban. The caller must not hold the instance's lock.
      *
-     * @param withoutOutput whether they were handled without an output, so that the log has no record of it
+     * @param withoutOutput whether the log does not show that this instance handled them, usually because it sent no
+     *     output. The listener is then notified
      */
     void handled(Instance instance, List<OutstandingKanban<Optional<Delivery>>> handled, boolean withoutOutput) {
         for (OutstandingKanban<Optional<Delivery>> kanban : handled) {
@@ -75,8 +76,8 @@ final class KanbanOutcomes {
     }
 
     /**
-     * Counts a disconnect against the given kanban. This includes those that the transport has not yet reported as
-     * sent, because a client can read a kanban and crash before that report.
+     * Counts a disconnect against the given kanban. A kanban counts even if gRPC has not yet reported it as sent,
+     * because the client may have read it and crashed before that report.
      */
     void recordDisconnect(Instance instance, List<OutstandingKanban<Optional<Delivery>>> requeued) {
         crashes.recordDisconnect(

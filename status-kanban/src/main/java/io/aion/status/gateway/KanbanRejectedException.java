@@ -7,6 +7,7 @@ package io.aion.status.gateway;
 public final class KanbanRejectedException extends RuntimeException {
 
     KanbanRejectedException(String reason) {
+        // Collect no stack trace, because this failure is expected.
         super(reason, null, false, false);
     }
 }

@@ -9,7 +9,10 @@ import io.grpc.Status;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Rejects the legacy method that clients from before 2021 call, with a message that says what to use instead. */
+/**
+ * Rejects calls of the legacy method {@code MicroserviceConn}, which clients from before 2021 use. The error message
+ * names the replacement.
+ */
 final class LegacyMethodRegistry extends HandlerRegistry {
 
     private static final String METHOD_NAME = "kanbanpb.Kanban/MicroserviceConn";

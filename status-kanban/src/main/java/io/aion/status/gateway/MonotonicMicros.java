@@ -6,7 +6,7 @@ import java.time.Clock;
 
 /**
  * A monotonic microsecond clock for the gateway's timeouts. A device without a clock battery sets its wall clock while
- * it runs, and that must neither delay kanban nor acknowledge them early.
+ * it runs. That jump must not make a timeout expire late or early.
  */
 final class MonotonicMicros {
 
@@ -29,7 +29,10 @@ final class MonotonicMicros {
         return micros + offset();
     }
 
-    /** Returns the trail with its handler times converted from monotonic to wall-clock time. */
+    /**
+     * Returns the trail (a kanban's identity and timing) with the start and end of its handler converted to wall-clock
+     * time. A start of 0 means that the trail has no such times.
+     */
     Trail withWallTimes(Trail trail) {
         if (trail.entered() == 0) {
             return trail;

@@ -20,8 +20,8 @@ final class ReceiveStream {
     /**
      * A waiting kanban, with its serialized size and whether it is suspected of crashing the microservice.
      *
-     * @param built the cached gRPC message. The reference is weak, because the message takes many times its serialized
-     *     size and all kanban prefetched from RabbitMQ may be waiting
+     * @param built the gRPC message. The reference is weak to save memory: the object takes many times its serialized
+     *     size, and all prefetched kanban may be waiting at once
      */
     record QueuedDelivery(Delivery delivery, WeakReference<StatusKanban> built, int bytes, boolean suspect) {
         StatusKanban message() {
@@ -68,8 +68,8 @@ final class ReceiveStream {
     }
 
     /**
-     * Records that the client has reported its own failure, but stays connected until the stream ends. {@link #end}
-     * then completes the stream normally if it is given no reason.
+     * Records that the client has reported its own failure, but stays connected until the stream ends. A later call of
+     * {@link #end} with a {@code null} status then completes the stream normally.
      */
     void clientAwaitsEnd() {
         awaitsEnd = true;

@@ -55,13 +55,15 @@ final class Receivers {
     }
 
     /**
-     * Determines which instance sent an output. By default, aion-core's clients put number 1 into every output, even if
-     * they receive as instance 2. On Kubernetes, the pod's address identifies the real sender.
+     * Determines which instance really sent an output. By default, the clients of aion-core (this project's
+     * predecessor) put instance number 1 into every output, even if they receive as instance 2. On Kubernetes, the
+     * pod's address identifies the real sender.
      *
-     * @param named the instance that the output names
+     * <p>The claim is overridden only if the claimed instance receives at another address, and exactly one instance of
+     * the microservice receives at the sender's address.
+     *
+     * @param named the instance that the output claims to come from
      * @param client the sender's address
-     * @return the only instance that receives at this address, if the named one receives elsewhere; otherwise the named
-     *     one
      */
     Instance sender(Instance named, InetAddress client) {
         if (named.number() != 1

@@ -11,7 +11,10 @@ import java.util.List;
 /** Creates the initial kanban that a microservice can request when it starts. */
 final class StartKanban {
 
-    /** Uses the offset +09:00 regardless of the device's time zone, as aion-core does. */
+    /**
+     * Uses the offset +09:00 regardless of the device's time zone, for compatibility with aion-core (this project's
+     * predecessor).
+     */
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx").withZone(ZoneOffset.ofHours(9));
 

@@ -14,7 +14,10 @@ import java.util.concurrent.Semaphore;
  */
 final class StaticStream {
 
-    /** Only determines how often the thread of an idle topic wakes up. */
+    /**
+     * How long one read waits for new entries. The read is repeated after a timeout, so the value only sets how often
+     * an idle thread wakes up.
+     */
     private static final Duration WAIT = Duration.ofMinutes(5);
 
     private final StaticTopics.Subscription subscription;

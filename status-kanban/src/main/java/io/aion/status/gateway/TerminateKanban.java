@@ -20,8 +20,9 @@ final class TerminateKanban {
     }
 
     /**
-     * Returns whether this is how aion-core's Python client reports an exception in its handler: an unsuccessful
-     * terminate kanban without a connection key. The client then waits for its stream to end.
+     * Returns whether a kanban reports an exception in the sender's handler. The Python client of aion-core (this
+     * project's predecessor) reports that with an unsuccessful terminate kanban that has no connection key. The client
+     * then waits for its stream to end.
      */
     static boolean isAfterFailure(Kanban kanban, Instance sender) {
         return kanban.connectionKey().isEmpty()

@@ -38,7 +38,8 @@ final class UnknownFields {
         }
         try {
             UnknownFieldSet.Builder kept = UnknownFieldSet.parseFrom(unknown).toBuilder();
-            // A plain AMQP client may put anything into the header, so known fields must come from the body only.
+            // A plain AMQP client may put anything into the header. Drop the known fields from it, so that they can't
+            // override the body.
             StatusKanban.getDescriptor().getFields().forEach(known -> kept.clearField(known.getNumber()));
             return message.toBuilder().setUnknownFields(kept.build()).build();
         } catch (InvalidProtocolBufferException e) {

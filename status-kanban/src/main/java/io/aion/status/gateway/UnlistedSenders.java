@@ -14,14 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts kanban from senders that are not in services.yml, because aion-core's clients expect success. The kanban go
- * to the sender's exchange if it exists, as for a just-removed microservice that is finishing its work. Otherwise they
- * go to {@code unrouted}, where an operator can inspect and resend them.
+ * Accepts kanban from senders that are not in services.yml, because the clients of aion-core (this project's
+ * predecessor) expect every send to succeed. The kanban go to the sender's exchange if it still exists, for example
+ * while a just-removed microservice finishes its work. Otherwise they go to the queue for unrouted kanban, where an
+ * operator can inspect and resend them.
  */
 public final class UnlistedSenders implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnlistedSenders.class);
-    /** How long an exchange is remembered as missing. Each attempt to publish to it closes a channel. */
+    /**
+     * How long an exchange is remembered as missing. This avoids publishing to it, which closes the channel each time.
+     */
     private static final long MISSING_TTL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int MAX_MISSING = 1_000;

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class BoardHistory implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BoardHistory.class);
-    /** The sampling interval, short enough to catch a backlog that lasts a minute. */
+    /** Short enough to catch a backlog that lasts a minute. */
     private static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final Supplier<BoardState> board;
@@ -55,7 +55,10 @@ public final class BoardHistory implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Starts sampling. The first sample is delayed, because a starting board counts the most recent kanban again. */
+    /**
+     * Starts sampling. The first sample is delayed, because the board rereads the most recent kanban from the log at
+     * startup, and they must not be counted twice.
+     */
     public void start() {
         timer.scheduleWithFixedDelay(
                 () -> sample(System.nanoTime()), INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -78,7 +81,7 @@ public final class BoardHistory implements AutoCloseable {
         return bestCycles;
     }
 
-    /** Adds what happened since the last sample to the current period. */
+    /** Adds the activity since the last sample to the current period, and updates the best cycle results. */
     void sample(long nanos) {
         try {
             BoardState before = last;

@@ -11,8 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Stores the best on-time percentage that this device has reached for each cycle length, the period within which a
  * microservice must send or handle a kanban. The results are kept in Redis, so they survive a restart.
  *
- * <p>Sources, which send on their own timer, and receivers have separate results, because a receiver's time also
- * includes the kanban's transit from its sender (a hop).
+ * <p>A source (a microservice that sends on its own timer) and a receiver have separate results, because a receiver's
+ * time also includes the kanban's transit from its sender.
  */
 public final class KeptCycles {
 
@@ -26,7 +26,7 @@ public final class KeptCycles {
     /**
      * The best result for one cycle length.
      *
-     * @param source whether a source achieved it; a receiver's cycle also includes a hop
+     * @param source whether the result is that of a source instead of a receiver
      * @param onTime the percentage of cycles that were on time
      */
     public record Kept(boolean source, double cycleMs, double onTime) {}
@@ -64,6 +64,7 @@ public final class KeptCycles {
             }
             String field = state.source() + " " + state.cycleMs();
             String stored = redis.get(key, field);
+            // Store a new cycle length if there is space, and a known one if its result has improved.
             if (stored == null ? redis.size(key) < MAX_RESULTS : read(stored).onTime() < state.onTime()) {
                 Kept kept = new Kept(state.source(), state.cycleMs(), state.onTime());
                 redis.put(key, field, JsonMapper.shared().writeValueAsString(kept));

@@ -24,8 +24,8 @@ public record LastDay(String from, int periodSeconds, List<Boolean> watched, Lis
     /**
      * The activity of one microservice, summed over its instances.
      *
-     * @param handled the kanban handled per second
-     * @param finished the kanban finished per second
+     * @param handled the inputs handled per second
+     * @param finished the outputs sent per second
      * @param waiting the peak number of kanban in its queues
      */
     public record ServiceDay(String name, List<Double> handled, List<Double> finished, List<Long> waiting) {}

@@ -15,14 +15,13 @@ import java.util.Map;
 record Period(long index, long millis, Map<String, Activity> services) {
 
     static final int SECONDS = 300;
-    /** The number of periods in a day. */
     static final int PER_DAY = 24 * 3_600 / SECONDS;
 
     /**
      * The kanban counts of one microservice.
      *
-     * @param handled the kanban that it has processed
-     * @param finished the kanban that it has sent
+     * @param handled the number of inputs that it has processed
+     * @param finished the number of outputs that it has sent
      * @param waiting the peak queue depth
      */
     record Activity(long handled, long finished, long waiting) {
@@ -32,6 +31,7 @@ record Period(long index, long millis, Map<String, Activity> services) {
             return new Activity(handled + other.handled, finished + other.finished, waiting + other.waiting);
         }
 
+        /** Merges this activity with a later one of the same microservice. The queue depth is the higher of the two. */
         Activity followedBy(Activity later) {
             return new Activity(handled + later.handled, finished + later.finished, Math.max(waiting, later.waiting));
         }

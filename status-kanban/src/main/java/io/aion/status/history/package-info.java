@@ -1,4 +1,4 @@
-/** Records the board's last 24 hours: each microservice's throughput and queue depth. */
+/** Records each microservice's throughput and queue depth over the last 24 hours. */
 @NullMarked
 package io.aion.status.history;
 

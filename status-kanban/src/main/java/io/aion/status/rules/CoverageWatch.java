@@ -25,25 +25,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Computes for each alarm rule with {@code limits} which of them are being checked (its {@link Coverage}). Reports
- * unchecked ("blind") limits as a problem of that rule, and also any rule that mixes the values of several machines.
+ * Computes the {@link Coverage} of each alarm rule: which of its {@code limits} are actually being checked. Reports a
+ * problem for a rule that has unchecked ("blind") limits, or that mixes the values of several machines.
  *
  * <p>A limit is the allowed range of a tag, one measured value of a machine. A <em>reader</em> is the microservice that
- * reads the machine. A <em>gap</em> is a set of limits that are unchecked for one cause, such as a silent machine.
- * Problems are reported as {@link StuckQueue}s, which otherwise describe unhandled kanban or an instance's outage.
+ * reads the machine. A <em>gap</em> is a set of limits that are unchecked for one cause, such as a machine that sends
+ * no values. Problems are reported as {@link StuckQueue}s, because that type also describes an instance's outage.
  */
 public final class CoverageWatch {
 
-    /**
-     * How long a result is cached, in milliseconds. Dashboards poll twice a second, and each computation visits all
-     * limits.
-     */
+    /** How long a result is cached. Dashboards poll twice a second, and each computation visits all limits. */
     private static final long MAX_AGE = 3_000;
 
-    /**
-     * How long limits may be unchecked before this is reported, in milliseconds. Readers need time to connect after a
-     * start.
-     */
+    /** How long limits may be unchecked before this is reported. Readers need time to connect after a start. */
     private static final long TROUBLE_AFTER = 30_000;
 
     /**
@@ -86,9 +80,10 @@ public final class CoverageWatch {
     }
 
     /**
-     * Returns the stuck queues, plus an entry for each rule that has unchecked limits or mixes machines. A gap that
-     * affects a whole machine (it has no tag) is omitted if an upstream microservice, such as the machine's reader, is
-     * already listed.
+     * Returns the given stuck queues, plus an entry for each rule that has unchecked limits or mixes machines.
+     *
+     * <p>A gap without a tag affects a whole machine. Such a gap is omitted if an upstream microservice, such as the
+     * machine's reader, is already listed as stuck.
      */
     public synchronized List<StuckQueue> addTo(List<StuckQueue> stuck) {
         List<StuckQueue> all = new ArrayList<>(stuck);
@@ -106,14 +101,14 @@ public final class CoverageWatch {
             if (summary.isEmpty()) {
                 blindSince.remove(rule);
             } else if (duration >= TROUBLE_AFTER && !stuckServices.contains(rule)) {
-                // Reported as an outage of instance 1, without queue figures, because the service broker polls only
-                // stuck queues.
+                // The service broker polls only the list of stuck queues. So report the problem there, as an outage of
+                // instance 1 with no queue figures.
                 String text = "%d of %d limits are checked. %s. See: aionctl get alarms"
                         .formatted(coverage.checked(), coverage.limits(), summary);
                 all.add(new StuckQueue(rule, 1, duration, 0, 0, 0, "", "", StuckQueue.CANT_JUDGE + text));
             }
         });
-        // Only a rule without 'by', the field that keeps machines apart, is checked for mixing their values.
+        // The setting 'by' names the field that tells machines apart. Only a rule without it can mix their values.
         Set<String> reported = all.stream().map(StuckQueue::service).collect(Collectors.toSet());
         file.current().microservices().values().stream()
                 .filter(rule -> rule.isRule() && rule.setting("by").isEmpty() && !reported.contains(rule.name()))
@@ -123,6 +118,7 @@ public final class CoverageWatch {
         return all;
     }
 
+    /** Returns a warning if an instance of the rule mixes the values of several machines. */
     private Optional<String> mixing(Microservice rule) {
         return IntStream.rangeClosed(1, rule.scale())
                 .boxed()

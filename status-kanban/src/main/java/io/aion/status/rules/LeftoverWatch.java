@@ -31,7 +31,8 @@ import java.util.regex.Pattern;
  * <p>{@link Leftovers} lists two kinds. The first is the queue of a removed rule (a built-in microservice that runs in
  * this process). That rule is <em>leaving</em>: it keeps running until it has drained the queue. The second is a
  * <em>detour</em>, a queue whose kanban the service broker moves to their receiver. A rename or a change of a queue's
- * type causes a detour. So does a change of a route, during which new kanban wait in {@link Names#HELD}.
+ * type causes a detour. So does a change of a route: the service broker then <em>holds</em> new kanban in the queue
+ * {@link Names#HELD}.
  */
 final class LeftoverWatch {
 
@@ -42,8 +43,8 @@ final class LeftoverWatch {
     private static final Duration CREATE_TIMEOUT = Duration.ofMinutes(1);
 
     /**
-     * How long to wait for RabbitMQ at startup. A removed rule that starts after the others could send its kanban too
-     * late.
+     * How long to wait for RabbitMQ at startup, to find the removed rules that still have a queue. Such a rule should
+     * start together with the others, or its kanban could arrive too late.
      */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
@@ -74,7 +75,7 @@ final class LeftoverWatch {
     /**
      * Creates the watcher.
      *
-     * @param queues supplies the queue probe, and connects on first use
+     * @param queues supplies the prober, and connects to RabbitMQ on first use
      */
     LeftoverWatch(Path revisions, Supplier<QueueProber> queues) {
         // Rules are built-in microservices, so only a revision of services.yml with the key readyMade can contain any.
@@ -90,8 +91,8 @@ final class LeftoverWatch {
         history.readNew().forEach(leftovers::apply);
         leftovers.apply(changed);
         drained.retainAll(leftovers.removed().keySet());
-        // After a change, the new detours may not exist yet; expectHold() covers HELD. At startup, check instead which
-        // removed rules still have a queue.
+        // After a change, the new detours may not exist yet, so wait for them to appear (expectHold() does that for
+        // HELD). At startup, check instead which removed rules still have a queue.
         if (started) {
             leftovers.detours().keySet().stream()
                     .filter(queue -> !detours.containsKey(queue) && !queue.equals(Names.HELD))
@@ -105,8 +106,8 @@ final class LeftoverWatch {
     }
 
     /**
-     * Records that a newer revision is pending, which means that the service broker is holding kanban back or soon
-     * will.
+     * Records that a newer revision of {@code services.yml} is pending. The service broker is then holding new kanban,
+     * or soon will.
      */
     void expectHold() {
         leftovers.expectHold();
@@ -136,8 +137,8 @@ final class LeftoverWatch {
     }
 
     /**
-     * Reports an alarm rule whose input is held up by a long move. The newest readings are moved last, so the rule
-     * can't see them meanwhile. Thread-safe.
+     * Reports an alarm rule whose input has been waiting in a detour for too long. The newest readings are moved last,
+     * so the rule can't see them until the move ends. Thread-safe.
      */
     Optional<RuleTrouble> trouble(RuleDefinition rule) {
         long now = System.nanoTime();
@@ -153,8 +154,9 @@ final class LeftoverWatch {
     }
 
     /**
-     * Registers the open spills, the disk buffers of stalled receivers. A spill refills its queue only when that is
-     * nearly empty, so an empty queue does not prove that all kanban have arrived.
+     * Registers the open spills. A spill is a disk buffer for the queue of a stalled receiver, and counts as a detour.
+     * It refills the queue only when the queue is nearly empty, so an empty queue does not prove that all kanban have
+     * arrived.
      */
     void setSpills(List<SpillFile.Spill> open) {
         Map<String, String> queues = new HashMap<>();

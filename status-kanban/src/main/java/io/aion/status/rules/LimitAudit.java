@@ -24,14 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records each change of an alarm limit in the audit log. Limits come from list files. Each list is compared with a
- * copy on disk, because it may change while AION is stopped.
+ * Records each change of an alarm limit in the audit log. Limits come from files that list them. Each file is compared
+ * with a saved copy, because it may change while AION is stopped.
  */
 final class LimitAudit {
 
     private static final Logger LOG = LoggerFactory.getLogger(LimitAudit.class);
 
-    /** Caps the entries per change, so that replacing a list can't exhaust the audit log's daily quota. */
+    /** Caps the entries per change, so that replacing a whole file can't exhaust the audit log's daily quota. */
     private static final int MAX_ENTRIES = 200;
 
     private final Path folder;
@@ -43,9 +43,9 @@ final class LimitAudit {
         audit = new AuditLog(home, clock);
     }
 
-    /** Records the differences between the named list's current limits and its previous ones. */
+    /** Records the differences between a file's current limits and its previous ones. */
     void record(String name, Limits limits) {
-        // Skip a list that has errors, or is unchanged since the last call.
+        // Skip a file that has errors, or is unchanged since the last call.
         if (!limits.complete() || limits.equals(recorded.put(name, limits))) {
             return;
         }
@@ -95,8 +95,8 @@ final class LimitAudit {
     }
 
     /**
-     * Formats a limit, as in {@code high 80.0 (clears at 78.0), delay 5000 ms}. Each piece starts with ", ", which is
-     * cut from the first.
+     * Formats a limit, as in {@code high 80.0 (clears at 78.0), delay 5000 ms}. Each part is built with a leading ", ",
+     * which is then removed from the first part.
      */
     private static String describe(Limit limit) {
         LimitTerms terms = limit.terms();

@@ -58,16 +58,17 @@ import org.springframework.data.redis.core.StringRedisTemplate;
  * <p>A revision is one version of services.yml. A new revision can leave kanban behind in two kinds of queues, together
  * called leftovers. One is the queue of a removed rule, which keeps running until it has drained that queue. The other
  * is a detour: a temporary queue in which kanban wait until the service broker moves them. A spill, the disk buffer of
- * a stalled receiver, counts as a detour too. The host tracks the detours so that a rule's timers don't fire before
- * those kanban arrive.
+ * a stalled receiver, counts as a detour too. The host tracks the detours so that a rule's timers don't fire before the
+ * waiting kanban arrive.
  */
 public final class RuleHost implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RuleHost.class);
 
     /**
-     * The maximum age of the rules' view of services.yml. The service broker relies on it if it can't query the
-     * {@link #revision}.
+     * If services.yml was last checked longer ago than this, a group reloads it before handling more kanban. The
+     * service broker relies on that when it can't query the {@link #revision}, for example while this process is
+     * paused.
      */
     private static final Duration MAX_FILE_AGE = Duration.ofMillis(1_500);
 
@@ -113,8 +114,8 @@ public final class RuleHost implements AutoCloseable {
     /**
      * Creates the host, which does nothing until {@link #start}.
      *
-     * @param oldestUnfinished returns when the flow of an instance's oldest unfinished kanban began, in epoch
-     *     milliseconds, or {@link Long#MAX_VALUE} if none is known
+     * @param oldestUnfinished given an instance, returns the start of the flow of its oldest unfinished kanban, in
+     *     epoch milliseconds, or {@link Long#MAX_VALUE} if no such kanban is known
      */
     public RuleHost(
             Settings settings,
@@ -172,8 +173,8 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /**
-     * Returns the name of the revision by which the rules route their output, or empty before the first one. No group
-     * of an earlier revision is running.
+     * Returns the name of the revision by which the rules route their output, or empty before the first one. Once a
+     * revision is returned, no group of an earlier one is running.
      */
     public String revision() {
         return revision;
@@ -192,8 +193,8 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /**
-     * Returns how many kanban are still waiting inside an instance that holds {@code held} unacknowledged ones. Returns
-     * {@code held} if the instance is not a rule.
+     * Returns how many of an instance's unacknowledged kanban are really still waiting. A rule acknowledges kanban only
+     * seconds after handling them. For any other microservice, returns {@code held} unchanged.
      */
     public long waiting(Instance instance, long held) {
         return groups.values().stream()
@@ -254,7 +255,7 @@ public final class RuleHost implements AutoCloseable {
         regroup(next);
         revision = name;
         initialized = true;
-        // Adding 0 hours only marks the states of removed rules as unused.
+        // Adding 0 hours marks the states of removed rules as unused without aging them.
         ageOtherStates(rules.stream().map(RuleDefinition::instance).toList(), 0);
     }
 
@@ -283,8 +284,8 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /**
-     * Restarts the groups whose definition has changed. Removed rules that still drain their queues ("leaving") stay in
-     * a group.
+     * Restarts the groups whose definition has changed. A removed rule stays in a group while it is "leaving", that is,
+     * still draining its queue.
      */
     private void regroup(ServicesFile followedFile) {
         Set<List<RuleDefinition>> wanted =
@@ -308,6 +309,7 @@ public final class RuleHost implements AutoCloseable {
         }
     }
 
+    /** Returns the context that all groups share. The first call connects to RabbitMQ. */
     private GroupContext context() {
         if (context == null) {
             RuleConnections connections = new RuleConnections(settings.broker());
@@ -335,8 +337,8 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /**
-     * Adds the hours to the age of each stored state that none of the given instances uses, so that it eventually
-     * expires.
+     * Adds the hours to the age of each stored state that belongs to none of the given instances. A state is deleted
+     * when it is too old.
      */
     private void ageOtherStates(List<Instance> used, int hours) {
         try {
@@ -348,6 +350,7 @@ public final class RuleHost implements AutoCloseable {
         }
     }
 
+    /** Erases from the states of removed rules. Returns the number of changed entries, or empty if Redis fails. */
     private Optional<Integer> eraseOtherStates(StateErasure erasure, boolean dryRun) {
         try {
             return Optional.of(store.eraseUnused(instances(), erasure::forRule, dryRun));

@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Combines the problems that rules (AION's built-in processing steps) report with the stuck queues, whose kanban are
- * not being handled. The board, AION's live status, detects those queues.
+ * Combines two sources of problems: those that rules (AION's built-in processing steps) report themselves, and the
+ * stuck queues that the live status detects. A queue is stuck if its kanban are not being handled.
  *
  * @param own the problems reported by the rules themselves
- * @param since the {@link System#nanoTime()} at which each of them was first seen
- * @param stuck the stuck queues reported by the board
+ * @param since the {@link System#nanoTime()} at which each rule's problem was first seen
+ * @param stuck the stuck queues reported by the live status
  */
 public record RuleTroubles(
         List<RuleDefinition> rules, List<RuleTrouble> own, Map<Instance, Long> since, List<StuckQueue> stuck) {
@@ -43,8 +43,8 @@ public record RuleTroubles(
     }
 
     /**
-     * Returns the stuck queues, with each rule's problem added as an outage. RabbitMQ failures are omitted, because the
-     * service broker detects them itself.
+     * Returns the stuck queues, with each rule's problem added as an outage that has no queue figures. RabbitMQ
+     * failures are omitted, because the service broker detects them itself.
      */
     public List<StuckQueue> asStuck() {
         Map<Instance, StuckQueue> all = new LinkedHashMap<>();

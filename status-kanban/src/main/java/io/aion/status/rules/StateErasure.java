@@ -35,8 +35,9 @@ public final class StateErasure {
             Wanted.ItemMatcher matcher = criteria.new ItemMatcher();
             return (metadata, time) -> matcher.kanban(metadata, rule, Instant.ofEpochMilli(time));
         }
-        // The state does not record who sent a value. So erase only values with a field that the span's microservice
-        // lists under personalData. Other values of the same age, such as a recipe, stay.
+        // The state does not record which microservice sent a value. So erase a value only if it has one of the fields
+        // that the span's microservice lists under personalData. Other values in the time range, such as a recipe,
+        // stay.
         List<String> fields = file.microservice(span.service())
                 .flatMap(Microservice::personalData)
                 .map(PersonalData::metadata)

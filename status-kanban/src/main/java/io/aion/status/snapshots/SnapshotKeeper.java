@@ -40,7 +40,7 @@ public final class SnapshotKeeper implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("rule-snapshots").factory());
 
-    /** Creates the keeper, which does nothing until {@link #start}. */
+    /** Creates the scheduler, which does nothing until {@link #start}. */
     public SnapshotKeeper(RuleHost rules, ServicesView file, SnapshotStore store, Clock clock) {
         this.rules = rules;
         this.file = file;
@@ -49,8 +49,8 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * Starts taking snapshots. Must be called before the rules start, so that a blank snapshot can tell dry runs that
-     * there was no earlier state.
+     * Starts taking snapshots. Must be called before the rules start. If they have never run, this stores an empty
+     * snapshot, which tells dry runs that there was no earlier state.
      */
     public void start() {
         try {
@@ -65,8 +65,8 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * Takes and stores a snapshot. It is synchronized with {@link #erase}, which would otherwise miss a snapshot that
-     * is not stored yet.
+     * Takes and stores a snapshot. The method is synchronized so that {@link #erase} can't miss a snapshot that is
+     * taken but not stored yet.
      */
     synchronized void take() {
         try {
@@ -107,8 +107,9 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * Returns a snapshot without the erased data. Only a rule can interpret its entries, so this also drops the entries
-     * that it no longer uses, and all entries of a removed rule.
+     * Returns a rule's snapshot without the erased data. Only the rule itself can interpret its entries. So if the rule
+     * has been removed or has changed its kind, all entries are dropped. Otherwise the rule also drops the entries that
+     * it no longer uses.
      */
     private static RuleSnapshot erased(RuleSnapshot stored, long at, ServicesFile current, StateErasure erasure) {
         String name = stored.instance().service();

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores snapshots of the state of the rules, which are built-in processing steps such as alarms. A dry run ("trial")
- * starts from a snapshot. It uses a Redis hash with one field per snapshot. Every method may throw
+ * starts from a snapshot. The store is a Redis hash with one field per snapshot. Every method may throw
  * {@link org.springframework.dao.DataAccessException}.
  */
 public final class SnapshotStore {
@@ -89,9 +89,11 @@ public final class SnapshotStore {
     }
 
     /**
-     * Stores a snapshot, replacing one with the same {@link SnapshotSummary} (time and flags), and deletes the
-     * snapshots that exceed the retention limits. A snapshot that needs more than a quarter of the total size limit is
-     * not stored, and the one that it would replace is deleted.
+     * Stores a snapshot, and deletes the snapshots that exceed the retention limits. An existing snapshot with the same
+     * {@link SnapshotSummary} (time and flags) is replaced.
+     *
+     * <p>A snapshot that needs more than a quarter of the total size limit is not stored. The snapshot that it would
+     * have replaced is still deleted.
      */
     void write(long at, List<RuleSnapshot> rules) {
         String packed = pack(rules);

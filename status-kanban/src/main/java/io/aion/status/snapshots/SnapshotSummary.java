@@ -7,10 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
- * Identifies one snapshot of all rules.
+ * Identifies one snapshot of the state of all rules (built-in processing steps, such as alarms). A dry run can start
+ * from a snapshot.
  *
  * @param at when it was taken, in epoch milliseconds
- * @param blank whether no rule had any earlier state
+ * @param blank whether the snapshot contains no rule at all
  * @param idle whether no rule had consumed a kanban since it started
  */
 public record SnapshotSummary(long at, boolean blank, boolean idle) {
@@ -18,15 +19,15 @@ public record SnapshotSummary(long at, boolean blank, boolean idle) {
     /** The number of recent snapshots to keep: two days of hourly ones. */
     private static final int MAX_RECENT = 48;
 
+    /** The number of additional snapshots to keep, one for each earlier day. */
     private static final int MAX_DAILY = 32;
 
-    /** The maximum total size in bytes. Redis also has to hold the live state and the cache. */
+    /** The maximum size of all snapshots. It is small because Redis also holds the live state and the cache. */
     static final long MAX_TOTAL = 8 << 20;
 
     /**
-     * Summarizes the saved states of the rules (built-in processing steps, such as alarms), from which a dry run can
-     * start. An empty list is stored before the rules run for the first time, to record that there was no earlier
-     * state.
+     * Summarizes a snapshot. {@code rules} is empty for the snapshot that is stored before the rules run for the first
+     * time, which records that there was no earlier state.
      */
     static SnapshotSummary of(long at, List<RuleSnapshot> rules) {
         return new SnapshotSummary(
@@ -37,7 +38,7 @@ public record SnapshotSummary(long at, boolean blank, boolean idle) {
 
     /**
      * Returns the snapshots to delete. The newest ones and the first of each earlier day are kept, within the size
-     * limit. The current time is not used, because a wrong clock would delete them all.
+     * limit. The current time is not used, because a wrong clock would make all snapshots look expired.
      *
      * @param all all snapshots, oldest first
      */

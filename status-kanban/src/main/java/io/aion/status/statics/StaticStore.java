@@ -44,16 +44,16 @@ public final class StaticStore {
     private static final String OUT_OF_MEMORY = "OOM";
 
     /**
-     * The limits for stored bodies. They are generous, because the JSON may be larger than the protobuf message that
-     * gRPC accepted.
+     * The limits for one stored body, which may have 64 MiB. They are generous, because the JSON may be larger than the
+     * protobuf message that gRPC accepted.
      */
     private static final KanbanLimits BODY_LIMITS =
             new KanbanLimits(64 * 1024 * 1024, 100, 10_000, KanbanLimits.GRPC.maxValues(), 64 * 1024 * 1024, 4_096);
 
     /**
-     * Adds an entry if the limits allow it, and cancels the stream's expiry. An emptied stream is kept for an hour, so
-     * that IDs keep increasing. KEYS are the stream, the set of topics and the byte counter. ARGV are the topic, the
-     * body and the three {@link Limits}. Returns the new ID, or the name of the exceeded limit.
+     * Adds an entry if the limits allow it, and cancels any expiry that {@link #DELETE} has set on the stream. KEYS are
+     * the stream, the set of topics and the byte counter. ARGV are the topic, the body and the three {@link Limits}.
+     * Returns the new ID, or the name of the exceeded limit.
      */
     private static final RedisScript<String> ADD = RedisScript.of("""
             local held = redis.call('XLEN', KEYS[1])
@@ -68,7 +68,10 @@ public final class StaticStore {
             return id
             """, String.class);
 
-    /** Deletes an entry and subtracts its body's size. KEYS are as for {@link #ADD}; ARGV are the topic and the ID. */
+    /**
+     * Deletes an entry and subtracts its body's size. An emptied stream is kept for an hour, so that its IDs keep
+     * increasing. KEYS are as for {@link #ADD}; ARGV are the topic and the ID.
+     */
     private static final RedisScript<String> DELETE = RedisScript.of("""
             local entry = redis.call('XRANGE', KEYS[1], ARGV[2], ARGV[2])
             if #entry == 0 then return '0' end
@@ -237,6 +240,7 @@ public final class StaticStore {
         }
     }
 
+    /** Runs a Redis command, and translates its failures to this package's exceptions. */
     private static <R> R call(Supplier<R> command) {
         try {
             return command.get();

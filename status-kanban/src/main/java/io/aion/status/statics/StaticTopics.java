@@ -33,8 +33,8 @@ public final class StaticTopics implements AutoCloseable {
      * Creates the manager.
      *
      * @param maxSubscribers the maximum number of subscriptions
-     * @param recheck the retry delay after a Redis failure, and the maximum time until a topic's first subscriber sees
-     *     an entry from another process
+     * @param recheck the retry delay after a Redis failure, and how often the thread picks up newly subscribed topics.
+     *     A new topic's subscriber may see an entry from another process up to this much later
      */
     public StaticTopics(StaticStore store, int maxSubscribers, Duration recheck) {
         this.store = store;
@@ -96,8 +96,8 @@ public final class StaticTopics implements AutoCloseable {
                     Set<String> changed = new HashSet<>(watched);
                     changed.removeAll(last.keySet());
                     changed.forEach(topic -> last.put(topic, store.lastId(topic)));
-                    // Wake only after reading the last IDs. Subscriptions then read at least that far, and Redis
-                    // reports everything later.
+                    // Read the last IDs before waking the subscriptions. A woken subscription then reads at least up to
+                    // that ID, and the wait below reports every later entry, so none is missed.
                     wake(changed);
                     // Forget the topics with new entries, so that the next iteration treats them as changed.
                     last.keySet().removeAll(store.await(last, recheck));
@@ -133,6 +133,7 @@ public final class StaticTopics implements AutoCloseable {
 
     private static final class Topic {
         int subscribers;
+        /** Increases whenever the topic may have new entries. */
         volatile long version;
     }
 

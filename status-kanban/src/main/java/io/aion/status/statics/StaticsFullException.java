@@ -7,6 +7,7 @@ package io.aion.status.statics;
 public final class StaticsFullException extends RuntimeException {
 
     StaticsFullException(String reason) {
+        // Collect no stack trace, because this failure is expected.
         super(reason, null, false, false);
     }
 }

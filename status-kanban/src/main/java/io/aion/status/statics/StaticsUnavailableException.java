@@ -10,6 +10,7 @@ public final class StaticsUnavailableException extends RuntimeException {
     }
 
     StaticsUnavailableException(String reason) {
+        // Collect no stack trace, because this failure is expected.
         super(reason, null, false, false);
     }
 

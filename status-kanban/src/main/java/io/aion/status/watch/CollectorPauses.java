@@ -26,7 +26,7 @@ final class CollectorPauses {
     private static final int BYTE_ORDER = 4;
     private static final int FIRST_ENTRY = 24;
     private static final int ENTRIES = 28;
-    // Offsets in an entry, which begins with its length
+    // Offsets in an entry, which begins with its length. Both fields hold a position relative to the entry.
     private static final int NAME = 4;
     private static final int VALUE = 16;
 

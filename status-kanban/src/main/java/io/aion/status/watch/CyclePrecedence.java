@@ -9,13 +9,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Lets microservices with short cycles, which must handle kanban at short, fixed intervals, preempt AION's background
- * work. They get short {@link TimeSlices}, this process and the embedded database get long ones, and RabbitMQ keeps the
- * default in between. While such a microservice has a real-time priority, RabbitMQ gets one too, because every kanban
- * passes through it.
+ * Lets microservices with a short cycle preempt AION's background work on the CPU. Such a microservice must handle
+ * kanban at short, fixed intervals.
  *
- * <p>A higher nice value or {@code SCHED_IDLE} would not work. With Linux autogrouping they apply only within a
- * session, and where they do apply, the log falls behind. Not thread-safe.
+ * <p>Linux lets a thread with a short time slice preempt one with a longer slice (see {@link TimeSlices}). So those
+ * microservices get short slices, this process and the embedded database get long ones, and RabbitMQ keeps the default
+ * in between. While such a microservice has a real-time priority, RabbitMQ gets one too, because every kanban passes
+ * through it.
+ *
+ * <p>Giving the background work a higher nice value or {@code SCHED_IDLE} would not work. With Linux autogrouping, both
+ * have an effect only among the processes of one session. Where they do have an effect, the kanban log falls behind.
+ * Not thread-safe.
  */
 public final class CyclePrecedence {
 
@@ -34,8 +38,8 @@ public final class CyclePrecedence {
     private Set<String> adjusted = Set.of();
 
     /**
-     * Creates the scheduler settings. Each PID file contains a process ID and its start time. An empty path means that
-     * the server runs elsewhere.
+     * Creates the object, which changes nothing until {@link #apply}. Each PID file contains a process ID and its start
+     * time. An empty path means that the server runs elsewhere.
      */
     public CyclePrecedence(String storePidFile, String rabbitmqPidFile) {
         this.storePidFile = storePidFile;
@@ -82,8 +86,8 @@ public final class CyclePrecedence {
             if (adjusted.contains(thread)) {
                 current.add(thread);
             } else if (wanted.test(thread)) {
-                // Only the short slice is inherited. This process starts the microservices, which must not get its long
-                // one.
+                // Let children inherit only the short slice. This process starts the microservices, and they must not
+                // inherit its long slice.
                 TimeSlices.set(thread, nanos, nanos == CYCLE_NANOS);
                 current.add(thread);
             }

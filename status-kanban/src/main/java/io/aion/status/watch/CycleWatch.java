@@ -25,19 +25,19 @@ import org.slf4j.LoggerFactory;
  * Does the periodic work for cycles. A cycle is the period within which a microservice must send or handle a message.
  * The watcher runs once a second, and only while {@code services.yml} declares a cycle.
  *
- * <p>It gives the board (the live status) the current time, any clock jump, and how long the processes had to wait,
- * from which the board counts and explains late cycles. It also applies {@link CyclePrecedence}, which lets
+ * <p>It gives the board (the live status) the current time, any clock jump, and how long the processes had to wait. The
+ * board uses these to count and explain late cycles. The watcher also applies {@link CyclePrecedence}, which lets
  * microservices with short cycles preempt AION's background work on the CPU.
  */
 public final class CycleWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CycleWatch.class);
     /**
-     * If the wall clock and the monotonic clock diverge by more microseconds than this, the wall clock was set. Linux
-     * slews both equally.
+     * If the wall clock and the monotonic clock diverge by more than this, the wall clock was set. Gradual corrections
+     * by NTP cause no divergence, because Linux applies them to both clocks.
      */
     private static final long MAX_DRIFT = 1_000;
-    /** How long after a late cycle to keep looking for a rival, the other program that uses the most CPU time. */
+    /** How long after a late cycle to keep looking for the other program that uses the most CPU time. */
     private static final long RIVAL_SECONDS = 60;
 
     private final LiveBoard board;
@@ -120,9 +120,7 @@ public final class CycleWatch implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns whether the instance was late recently, and has had cycles that were late for lack of a free CPU core.
-     */
+    /** Returns whether the instance was late recently, and some of its cycles were late for lack of a free CPU core. */
     private boolean lacksCores(CycleState state) {
         Instant late = state.lastLateAt();
         return state.lateBy(DelayCause.CORE) > 0

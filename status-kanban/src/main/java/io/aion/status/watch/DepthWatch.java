@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class DepthWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DepthWatch.class);
-    /** The queues of the parked kanban: dead letters, and kanban without a route. */
+    /** The dead-letter queue, and the queue for kanban without a route. */
     private static final Set<String> PARKED = Set.of(Names.DEAD, Names.UNROUTED);
 
     private final LogReader log;
@@ -131,8 +131,8 @@ public final class DepthWatch implements AutoCloseable {
             spills = spillState.open();
             // A spill is a stalled receiver's disk buffer. Its count already includes its intake queue.
             spills.forEach(spill -> newest.remove(Names.intake(spill.queue())));
-            // A kanban that a sender is still retrying, or that waits in a temporary queue, is in the log but not in
-            // its receiver's queue, so it would look lost.
+            // Suspend the detection of lost kanban while a sender is still retrying or a temporary queue exists. Such
+            // kanban are in the log but not yet in their receiver's queue, so they would look lost.
             if (spillState.sendersWait() || newest.keySet().stream().anyMatch(DepthWatch::isDetour)) {
                 board.suspendLossDetection();
             }
@@ -158,7 +158,7 @@ public final class DepthWatch implements AutoCloseable {
      * {@code services.yml}.
      */
     private Depths depths(Map<Instance, Long> ready) {
-        // `waiting` prefers the exact ready counts. `counted` uses those of the last management API poll.
+        // The first map prefers the exact ready counts. The second uses only the last poll of the management API.
         Map<Instance, Long> waiting = new HashMap<>();
         Map<Instance, Depths.Count> counted = new HashMap<>();
         counts.forEach((name, queue) -> {

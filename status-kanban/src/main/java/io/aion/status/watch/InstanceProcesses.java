@@ -151,6 +151,7 @@ public final class InstanceProcesses {
         usedAt = now;
     }
 
+    /** Returns the name of the busiest process that does not belong to the instance, or empty if none is busy. */
     private String rivalOf(Instance instance) {
         return busy.stream()
                 .filter(process -> !instance.equals(owners.get(process.pid())))

@@ -60,16 +60,16 @@ public final class LiveBoard {
     }
 
     /**
-     * Returns when an instance's oldest unfinished flow began (epoch milliseconds), or {@link Long#MAX_VALUE} if there
-     * is none.
+     * Returns when the flow of an instance's oldest unfinished kanban began, in epoch milliseconds, or
+     * {@link Long#MAX_VALUE} if there is no such kanban.
      */
     public synchronized long oldestUnfinished(Instance instance) {
         return board.oldestUnfinished(instance);
     }
 
     /**
-     * Sets the function that corrects the queue depths of rules, which acknowledge kanban seconds after processing
-     * them.
+     * Sets the function that corrects the queue depths of rules (built-in microservices). A rule acknowledges kanban
+     * only seconds after processing them, so its queue looks fuller than it is.
      *
      * @param stillWaiting given an instance and its number of unacknowledged kanban, returns how many are still
      *     unprocessed

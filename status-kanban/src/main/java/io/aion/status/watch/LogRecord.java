@@ -32,8 +32,8 @@ final class LogRecord {
      * <em>receipt</em> comes from the same exchange, and lists inputs that were handled without an output. A
      * {@linkplain Traced traced} kanban is one that a microservice has sent to a queue of its own choice.
      *
-     * <p>Sender and key are taken from the exchange and routing key, because headers are unverified and the clients of
-     * aion-core (this project's predecessor) send none.
+     * <p>The sender and the connection key are taken from the exchange and the routing key, because headers are
+     * unverified and the clients of aion-core (this project's predecessor) send none.
      */
     static List<FinishedKanban> read(LogEntry entry) {
         String exchange = entry.exchange();
@@ -99,8 +99,10 @@ final class LogRecord {
     }
 
     /**
-     * If the entry records the given operator action on a dead-lettered kanban, returns the instance that had failed to
-     * handle that kanban.
+     * Returns the instance that had failed to handle a dead-lettered kanban, if the entry records that an operator
+     * resent or dropped that kanban. Returns empty for any other entry.
+     *
+     * @param action the operator action to look for, such as {@link ByHand#DROPPED}
      */
     static Optional<Instance> byHand(LogEntry entry, String action) {
         Trail trail = entry.trail();
@@ -126,13 +128,15 @@ final class LogRecord {
                             trail.parents(),
                             service,
                             number,
+                            // An empty connection key means "handled without an output".
                             "",
                             trail.sent(),
                             trail.entered(),
                             trail.left()))
                     .toList();
         } catch (BadKanban e) {
-            // The board ignores an invalid receipt. The replicator stores it with the reason.
+            // The board ignores an invalid receipt. The replicator, the service that stores the log, keeps it with the
+            // reason.
             return List.of();
         }
     }

@@ -23,7 +23,9 @@ public final class LogWatch implements AutoCloseable {
     private static final Duration READ_DELAY = Duration.ofMillis(100);
 
     private static final int BATCH_BYTES = 1 << 20;
-    /** The timeout for the first entry, which arrives within milliseconds if it exists. */
+    /**
+     * How long to wait for the entry at the last position when resuming. If it exists, it arrives within milliseconds.
+     */
     private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(20);
 
     /** Other read-only watchers may share this reader's connection. */
@@ -44,6 +46,7 @@ public final class LogWatch implements AutoCloseable {
         this.board = board;
         this.lookBack = lookBack;
         this.clock = clock;
+        // A batch holds up to one prefetch of entries, and does not wait to fill. The retry delay is constant.
         LogReaderSettings settings = new LogReaderSettings(
                 Names.LOG, PREFETCH, READ_DELAY, PREFETCH, BATCH_BYTES, Duration.ZERO, FIRST_TIMEOUT, retry, retry);
         reader = readers.reader("status-kanban board", settings);

@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The depths of the queues that instances read by naming them in {@code env}, as opposed to AION's own input queues.
+ * The depths of the <em>named queues</em>. An instance reads such a queue because its {@code env} in services.yml names
+ * it, in addition to or instead of the input queue that AION gives it.
  *
- * @param lossUnknownSince the earliest start of a recent overflow, in which RabbitMQ may have dropped messages
+ * @param lossUnknownSince when the earliest recent overflow of such a queue began. RabbitMQ may have dropped messages
+ *     since then
  */
 record NamedDepths(Map<QueueReader, Queue> queues, Optional<Instant> lossUnknownSince) {
 
@@ -47,7 +49,10 @@ record NamedDepths(Map<QueueReader, Queue> queues, Optional<Instant> lossUnknown
                 named.overflows().stream().map(NamedQueueFile.Overflow::since).min(Instant::compareTo));
     }
 
-    /** Adds these queues to the counts of AION's own queues. */
+    /**
+     * Adds the named queues to the given counts of AION's own queues, which it modifies, and returns the combined
+     * depths.
+     */
     Depths addTo(Map<Instance, Long> waiting, Map<Instance, Count> counted, long dead, long unrouted) {
         Map<Instance, Double> rates = new HashMap<>();
         queues.forEach((reader, queue) -> {
@@ -55,7 +60,7 @@ record NamedDepths(Map<QueueReader, Queue> queues, Optional<Instant> lossUnknown
             waiting.merge(reader.instance(), named.waiting(), Long::sum);
             rates.put(reader.instance(), queue.leftRate());
             // If the instance does not read its input queue, AION forwards those kanban to the named queue. Then only
-            // the named queue shows which are being handled (held) or are done (left).
+            // the named queue shows how many are unacknowledged (held) or done (left).
             counted.merge(
                     reader.instance(),
                     named,

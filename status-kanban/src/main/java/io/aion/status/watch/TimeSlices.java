@@ -26,7 +26,10 @@ final class TimeSlices {
             ? Map.of("amd64", 314, "aarch64", 274).getOrDefault(System.getProperty("os.arch"), 0)
             : 0;
 
-    /** The size of {@code struct sched_attr}, and the offsets of its fields. */
+    /**
+     * The size of {@code struct sched_attr}, and the offsets of its fields. The field {@code sched_runtime} holds the
+     * slice.
+     */
     private static final int SIZE = 48;
 
     private static final int POLICY = 4;
@@ -72,7 +75,7 @@ final class TimeSlices {
                     && attributes.get(JAVA_INT, POLICY) == SCHED_OTHER
                     && attributes.get(JAVA_INT, NICE) >= 0) {
                 attributes.set(JAVA_LONG, RUNTIME, nanos);
-                // With KEEP_POLICY, Linux ignores RESET_ON_FORK.
+                // Set only one of the two flags, because Linux ignores "reset on fork" together with "keep policy".
                 attributes.set(JAVA_LONG, FLAGS, inherited ? KEEP_POLICY : RESET_ON_FORK);
                 call(SET_ATTRIBUTES, thread, attributes, 0);
             }

@@ -1,4 +1,7 @@
-/** Feeds the board from the log stream, the queue depths, {@code services.yml}, the gateway and process samples. */
+/**
+ * Feeds the board (the live status) from the log stream, the queue depths, {@code services.yml}, the gRPC gateway and
+ * process samples.
+ */
 @NullMarked
 package io.aion.status.watch;
 

@@ -13,7 +13,10 @@ final class CrashWindow {
 
     private final long survivalMicros;
 
-    /** Whether the microservice disconnected before handling any kanban, so that the first one may have crashed it. */
+    /**
+     * Whether to deliver one kanban at a time. That is the case if the microservice disconnected before handling any
+     * kanban, because the first one may have crashed it.
+     */
     private boolean unproven;
     /**
      * The number of suspects (kanban that may have caused a crash) that may be outstanding at once. It doubles whenever
@@ -24,8 +27,8 @@ final class CrashWindow {
     /**
      * Creates the throttle.
      *
-     * @param survivalMicros how long a microservice must survive a kanban before that kanban is unlikely to crash it, in
-     *     microseconds
+     * @param survivalMicros the time after a delivery at which the kanban is considered harmless, if the microservice
+     *     is still connected
      */
     CrashWindow(long survivalMicros) {
         this.survivalMicros = survivalMicros;
@@ -42,8 +45,8 @@ final class CrashWindow {
     }
 
     /**
-     * Records an output. A microservice that sends outputs is always working on its oldest kanban, so it need not get
-     * them one at a time.
+     * Records an output, and stops delivering one kanban at a time. That precaution is not needed for a microservice
+     * that sends outputs, because it is always working on its oldest outstanding kanban.
      */
     void outputSent() {
         unproven = false;
@@ -51,6 +54,7 @@ final class CrashWindow {
 
     /** Records that the microservice survived a suspect without sending an output. */
     void survived() {
+        // The cap only prevents an overflow.
         maxSuspects = Math.min(2 * maxSuspects, 1 << 16);
     }
 
@@ -65,7 +69,8 @@ final class CrashWindow {
     boolean allows(List<? extends OutstandingKanban<?>> outstanding, long stream, boolean suspect, long now) {
         int inFlight = 0;
         for (OutstandingKanban<?> kanban : outstanding) {
-            // A start kanban does not count, because the gateway creates it instead of taking it from the queue.
+            // A start kanban, which a microservice can request at startup, does not count. It does not come from the
+            // queue.
             if (kanban.stream == stream && !kanban.isStart) {
                 if (now - kanban.written >= survivalMicros) {
                     unproven = false;

@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * microseconds. Not thread-safe.
  *
  * <p>Normally, a kanban counts as handled when RabbitMQ confirms an output for it. Without an output, it counts as
- * handled after a timeout, or when the stream is full and has seen no output for the time {@code patience}. A
- * <em>suspect</em> is a kanban that may be crashing the microservice. The throttle then delivers fewer kanban at a
+ * handled in two cases: after a timeout, or when the stream has reached its limit of outstanding kanban and no output
+ * arrives within the output timeout (see {@link DeliveryLimits}).
+ *
+ * <p>A <em>suspect</em> is a kanban that may be crashing the microservice. The throttle then delivers fewer kanban at a
  * time, to narrow down the cause.
  *
  * @param <T> the type of the caller's attachment to each kanban
@@ -109,7 +111,8 @@ public final class DeliveryLedger<T> {
 
     /**
      * Tries to make room for a waiting kanban in a full window. The oldest kanban counts as handled if the transport
-     * has sent it and the microservice evidently does not send an output for every kanban.
+     * has sent it, and the microservice evidently omits outputs. That is assumed if it has omitted them before, or if
+     * the output timeout has passed since the last delivery and the last output.
      */
     public List<OutstandingKanban<T>> makeRoom(long stream, int bytes, long now) {
         Optional<OutstandingKanban<T>> oldest = oldest(stream);
@@ -142,8 +145,8 @@ public final class DeliveryLedger<T> {
     }
 
     /**
-     * Returns a kanban's timeout. Suspects block all other kanban, so theirs is shorter if the microservice is known to
-     * omit outputs.
+     * Returns a kanban's timeout. A suspect blocks all other kanban, so it gets the shorter timeout if the microservice
+     * is known to omit outputs.
      */
     private Duration timeout(OutstandingKanban<T> kanban) {
         return omitsOutputs && kanban.suspect ? limits.patience() : limits.handledAfter();
@@ -151,8 +154,8 @@ public final class DeliveryLedger<T> {
 
     /**
      * Records an output and determines its parent. The parent is the oldest outstanding kanban without a pending
-     * output, or else the newest outstanding one, or else the last handled one. Without a parent, the output starts a
-     * new flow. The sender fills in the send time.
+     * output, or else the newest outstanding one, or else the last handled one. The output starts a new flow if it has
+     * no parent, or if the parent has reached its limit of outputs. The send time is left for the caller to fill in.
      *
      * @param content the hash of the message, used to recognize retries
      * @param firstId generates the ID for a new flow
@@ -203,7 +206,8 @@ public final class DeliveryLedger<T> {
 
     /**
      * Records a terminate request. If the microservice has sent no output since it connected, its first kanban counts
-     * as handled, because the last step of a pipeline has no output. All other outstanding kanban are requeued.
+     * as handled, because the last step of a pipeline has no output. The other kanban stay outstanding, and are
+     * requeued when their streams end.
      */
     public List<OutstandingKanban<T>> terminated() {
         if (hasOutput || outstanding.isEmpty() || !outstanding.getFirst().flushed) {

@@ -9,9 +9,9 @@ import java.time.Duration;
  *
  * @param size the maximum number of delivered but unhandled kanban per stream
  * @param bytes their maximum total size as gRPC messages; a larger kanban is delivered alone
- * @param patience how long AION waits for an output once {@code size} or {@code bytes} is reached, before assuming that
- *     the microservice does not send one per kanban. Without this wait, a slow microservice's whole backlog would be
- *     delivered and acknowledged
+ * @param patience how long AION waits for an output once a stream has reached either of those limits. AION then assumes
+ *     that the microservice does not send an output for every kanban. Without this wait, a slow microservice's whole
+ *     backlog would be delivered and acknowledged
  * @param handledAfter the time after which a kanban counts as handled without an output
  * @param outputs the maximum number of outputs attributed to one kanban; further outputs have no parent kanban
  * @param resendWithin how long a retry of an unconfirmed output is recognized by its content

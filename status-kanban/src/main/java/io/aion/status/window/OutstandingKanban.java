@@ -3,14 +3,14 @@ package io.aion.status.window;
 import io.aion.kanban.Trail;
 
 /**
- * A kanban that AION has written to the gRPC stream on which a microservice receives, and that the microservice has not
- * handled yet. Its outputs are the kanban that the microservice sends in response.
+ * A kanban that AION has delivered to a microservice over a gRPC stream, and that the microservice has not handled yet.
+ * The kanban's <em>outputs</em> are the kanban that the microservice sends in response.
  *
  * @param <T> the type of the caller's attachment, such as the delivery to acknowledge
  */
 public final class OutstandingKanban<T> {
 
-    /** The caller's attachment. */
+    /** The object that the caller has attached to this kanban. */
     public final T item;
     /** The kanban's ID, flow and origin. */
     public final Trail trail;
@@ -36,6 +36,7 @@ public final class OutstandingKanban<T> {
     boolean flushed;
 
     int pendingOutputs;
+    /** The number of outputs attributed to this kanban so far. Each output's ID is derived from this count. */
     int outputCount;
 
     OutstandingKanban(long stream, T item, int bytes, Trail trail, boolean suspect, boolean isStart, long writtenAt) {

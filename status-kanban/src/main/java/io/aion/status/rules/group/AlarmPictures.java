@@ -26,8 +26,9 @@ import org.slf4j.LoggerFactory;
  * rule contains that path. A failure to save the picture never blocks the alarm.
  *
  * <p>A {@link Step} is the result of one call of the rule: its outputs, and the state entries that it wrote. An alarm
- * with a delay is <em>pending</em> until the delay ends, and its state entry keeps the kanban's metadata meanwhile. The
- * picture is a payload (binary attachment) of the kanban: {@code snapshot} if there is one, and otherwise
+ * with a delay is <em>pending</em> until the delay ends, and its state entry keeps the kanban's metadata meanwhile.
+ *
+ * <p>The picture is a payload (binary attachment) of the kanban: {@code snapshot} if there is one, and otherwise
  * {@code frame}.
  */
 final class AlarmPictures {
@@ -61,6 +62,7 @@ final class AlarmPictures {
             return kanban;
         }
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(kanban.metadata());
+        // A null path removes the field.
         metadata.compute(FIELD, (_, _) -> path);
         return kanban.withMetadata(metadata);
     }
@@ -99,7 +101,7 @@ final class AlarmPictures {
                 .findAny()
                 .or(() -> received != null && path.equals(path(received)) ? read(received, path) : Optional.empty())
                 .ifPresent(picture -> write(file, picture.jpeg()));
-        // Forget the picture, or a later output would write it again after it has been erased.
+        // Forget the picture. Otherwise a later output could write it again after a user has erased the file.
         pending.values().removeIf(one -> one.path().equals(path));
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(output.metadata());
         metadata.remove(FIELD);
@@ -112,9 +114,9 @@ final class AlarmPictures {
     }
 
     /**
-     * Returns the path for the kanban's picture, or {@code null} if it has none. The path is in a microservice's
-     * directory, so that {@code personalData} covers it, and under {@code received}, which data-sweeper clears when the
-     * disk fills.
+     * Returns the path for the kanban's picture, or {@code null} if it has none or the picture is too large. The path
+     * is in a microservice's directory, so that the microservice's {@code personalData} settings apply to the file. It
+     * is in the subdirectory {@code received}, which data-sweeper clears when the disk fills.
      */
     private @Nullable String path(Kanban kanban) {
         // The first test avoids parsing for a kanban without payloads.
@@ -139,6 +141,7 @@ final class AlarmPictures {
     private Optional<Picture> read(Kanban kanban, String path) {
         try {
             byte[] bytes = payloads.read(kanban, payloadName(kanban));
+            // Every JPEG file starts with the bytes FF D8.
             boolean jpeg = bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xD8;
             return jpeg ? Optional.of(new Picture(path, bytes)) : Optional.empty();
         } catch (RuntimeException e) {

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 final class Confirms {
 
-    /** How long a stop waits for confirms, in milliseconds. Unconfirmed outputs are sent again after the next start. */
+    /** How long a stop waits for confirms. Unconfirmed outputs are sent again after the next start. */
     private static final long STOP_WAIT = 2_000;
 
     private final Executor groupThread;
@@ -44,9 +44,10 @@ final class Confirms {
         }));
     }
 
-    /** Sends a kanban to the dead-letter queue ("parks" it), and then acknowledges it. */
+    /** Sends a kanban to the dead-letter queue, and then acknowledges it. */
     void park(GroupMember member, QueueDelivery delivery, String reason) {
-        // If RabbitMQ refuses the body, leave it to the input queue's reader, which can park such a kanban too.
+        // If RabbitMQ refuses the message, fall back to the delivery's own dead-lettering, which can handle an
+        // oversized body.
         settle(
                 member.outbox.park(delivery.properties(), delivery.body(), reason),
                 delivery::handled,

@@ -26,6 +26,7 @@ import org.springframework.dao.DataAccessException;
  *
  * @param payloads opens an instance's payloads, given the name of its directory
  * @param upstream tracks the kanban that are still in transit to a rule
+ * @param repeated the outputs that rules have resent after a start
  * @param feedsState whether an instance's kanban reach a stateful rule
  * @param upToDate whether the running groups match the current {@code services.yml}
  */
@@ -49,9 +50,10 @@ public record GroupContext(
     /**
      * Loads each rule's journal from Redis: its state, its unconfirmed outputs and the IDs of its latest inputs.
      *
-     * <p>A group can start without Redis only if it neither keeps state nor feeds a stateful rule. Otherwise it must
-     * know which kanban it has handled, or a stateful rule could count a kanban twice. That rule can't recognize the
-     * duplicate itself if it got the original without a queue, before the rules were regrouped.
+     * <p>A group can start without Redis only if it neither keeps state nor feeds a stateful rule. A group that feeds a
+     * stateful rule must know which kanban it has handled, or it could send one twice. The stateful rule can't always
+     * detect that duplicate. Before the rules were regrouped, it may have received the original in memory, and it
+     * records only the IDs of kanban from its queue.
      */
     List<RuleJournal> journals(List<RuleDefinition> rules) {
         List<Map<String, String>> stored;

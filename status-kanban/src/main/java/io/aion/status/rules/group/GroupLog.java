@@ -25,14 +25,15 @@ import org.slf4j.LoggerFactory;
  * Publishes the internal kanban of a rule group to the kanban log.
  *
  * <p>Rules are built-in microservices that run inside AION. Connected rules form a group, and pass kanban to each other
- * in memory, so the log (a RabbitMQ stream) would not see them. This class therefore sends it batches of copies, and
- * receipts for the kanban that were handled without output. Blocks while RabbitMQ applies backpressure.
+ * in memory, so the log (a RabbitMQ stream) would not see them. This class therefore sends copies of those kanban to
+ * the log, in batches. It also sends <em>receipts</em>, which record that a kanban was handled without an output.
+ * Blocks while RabbitMQ applies backpressure.
  */
 final class GroupLog implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupLog.class);
 
-    /** The interval between batches of copies, in milliseconds. It is short because dashboards show these kanban. */
+    /** The interval between batches of copies. It is short because dashboards show these kanban. */
     private static final long COPIES_EVERY = 500;
     /** Receipts are sent at every full second, because the live status computes its rates per full second. */
     private static final long RECEIPTS_EVERY = 1_000;
@@ -59,8 +60,8 @@ final class GroupLog implements AutoCloseable {
     /**
      * Logs a copy of a kanban.
      *
-     * @param unbatched whether to publish it as a normal message instead of in a batch. This is possible if no AION queue
-     *     would receive it, and lets users bind their own queues
+     * @param unbatched whether to publish it as a normal message instead of in a batch, so that users can bind their
+     *     own queues to it. Allowed only if none of AION's queues would receive the message
      */
     void copy(Instance instance, LogBatch.Copy copy, boolean unbatched) {
         if (unbatched) {
@@ -79,8 +80,8 @@ final class GroupLog implements AutoCloseable {
     }
 
     /**
-     * Sends the entries that are due, which after an idle period is all of them. Returns the milliseconds until the
-     * next call.
+     * Sends the entries that are due. After an idle period, all entries are due at once. Returns the milliseconds until
+     * the next call is needed, or {@link Long#MAX_VALUE} if no entries are left.
      */
     long sendDue() {
         long now = clock.millis();
@@ -97,7 +98,8 @@ final class GroupLog implements AutoCloseable {
     }
 
     /**
-     * Sends all entries and waits for their confirms. It waits only a limited time for messages in {@link LogRetries}.
+     * Sends all entries and waits for their confirms. For messages that are being retried, it waits only a limited
+     * time; see {@link LogRetries#await}.
      */
     void flush() throws InterruptedException {
         sendAll();

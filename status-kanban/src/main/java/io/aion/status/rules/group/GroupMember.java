@@ -48,16 +48,16 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     /** Limits the size of a commit, even when one rule that splits lists into single kanban feeds another. */
     private static final int MAX_NEW_OUTPUTS = 1_000;
-    /** The maximum time in the behind state, in milliseconds. Other senders could keep the queue filled forever. */
+    /** The maximum time in the behind state. Without a limit, other senders could keep the queue filled forever. */
     private static final long MAX_BEHIND = 60_000;
     /**
-     * If an output waits more milliseconds than this for RabbitMQ, the timers of the downstream rules are held back.
+     * If the rule takes longer than this to handle or send its kanban, the timers of downstream rules are held back.
      */
     private static final long MAX_LAG = 500;
 
     /**
-     * The milliseconds of inactivity after which the rule is idle. The service broker needs a few seconds to route
-     * kanban around a removed rule.
+     * The time without activity after which the rule counts as idle. A removed rule is then stopped, so this must cover
+     * the few seconds that the service broker needs to route kanban around it.
      */
     private static final long IDLE_AFTER = 5_000;
 
@@ -82,15 +82,16 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     private final Map<Instance, Long> lastSentBy = new HashMap<>();
 
     /**
-     * The number of kanban that were diverted to its queue and have not come back yet. On a busy device, the round trip
-     * takes seconds.
+     * The number of kanban that were diverted to the rule's queue and have not reached its inbox yet. On a busy device,
+     * the round trip through RabbitMQ takes seconds.
      */
     private int diverted;
 
     private boolean stalled;
     private boolean ready;
     /**
-     * Whether the last check found no kanban in the queues that the rule had before a rename or a change of queue type.
+     * Whether the last check found the rule's former queues empty. It has those after a rename or a change of queue
+     * type.
      */
     private boolean moved;
 
@@ -105,8 +106,8 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     private volatile long lastBusy = Uptime.millis();
     private long behindSince = Uptime.millis();
     /**
-     * When its input last went through a temporary queue. This is wall-clock time, because it is compared with the
-     * times of kanban that may arrive much later.
+     * When the rule's input last went through a detour. This is wall-clock time, because it is compared with the times
+     * of kanban that may arrive much later.
      */
     private long lastDetour = Long.MIN_VALUE;
 
@@ -138,7 +139,8 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         next = definition.next().stream().map(group).toList();
         for (GroupMember one : next) {
             one.senders.add(this);
-            // The backlog of a removed rule is older than the kanban that now bypass it, so it must not wait for them.
+            // The next rule starts out behind, unless this rule was removed. A removed rule's backlog is older than the
+            // kanban in the next rule's queue, so it must not wait for them.
             one.behind |= !definition.isLeaving();
         }
     }
@@ -254,7 +256,10 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         busySince = Long.MAX_VALUE;
     }
 
-    /** Leaves the behind state if the queue is empty and nothing is in transit to it. May query RabbitMQ. */
+    /**
+     * Leaves the behind state if the queue is empty and nothing is in transit to it, or after {@link #MAX_BEHIND}. May
+     * query RabbitMQ.
+     */
     void checkCaughtUp(long now) {
         if (!behind || stalled) {
             return;
@@ -301,12 +306,13 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     @Override
     public boolean wasRerouted(long time) {
+        // The margin covers the kanban that were still in transit when the detour ended.
         return time <= lastDetour + LinkedRule.SLACK;
     }
 
     @Override
     public boolean cameByFormerRoute(Trail trail) {
-        // A rule was inserted: this rule has already handled the kanban from which this one was derived.
+        // Case 1: a rule was inserted before this one, and this rule has already handled the kanban's parent.
         for (String parent : trail.parents()) {
             if (journal.wasHandled(parent)
                     && context.repeated().senderOf(parent).orElse(null) instanceof Instance sender) {
@@ -315,7 +321,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
             }
         }
         for (GroupMember sender : senders) {
-            // A rule was removed: it has already handled this kanban and passed on the result.
+            // Case 2: the preceding rule was removed, and has already handled this kanban and passed on the result.
             if (sender.isDraining() && sender.journal.wasHandled(trail.id())) {
                 return context.repeated().senderOf(trail.id()).isPresent();
             }
@@ -323,7 +329,10 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         return false;
     }
 
-    /** Decides how the next kanban reaches this rule. A result of false also counts that kanban as diverted. */
+    /**
+     * Returns whether the next kanban can be passed in memory. If not, enters the behind state and counts the kanban as
+     * diverted.
+     */
     @Override
     public boolean takesDirectly() {
         long now = Uptime.millis();

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a group of connected rules, from loading its state until it stops or fails. A rule is a built-in
  * microservice, such as an alarm. The rules of a group, its members, pass kanban to each other in memory, and write
- * copies to the kanban log. Kanban from RabbitMQ wait in a member's inbox. To park a kanban is to move it to the
- * dead-letter queue. A poison kanban is one that makes the run fail each time.
+ * copies to the kanban log. Kanban from RabbitMQ wait in a member's inbox. A poison kanban is one that makes the run
+ * fail each time.
  *
  * <p>Each rule records its state changes and outputs in a journal, and a commit stores all journals in Redis. A
  * stateful group writes the log, commits, sends the outputs and acknowledges the inputs in that order, so after a crash
@@ -40,7 +40,7 @@ final class GroupRun implements AutoCloseable {
      * The commit interval while no output leaves the group. Each commit costs a disk sync in both Redis and RabbitMQ.
      */
     private static final long COMMIT_EVERY = 5_000;
-    /** The commit interval with {@code inMemory}, where the user has chosen to minimize disk writes. */
+    /** The commit interval if a rule has the setting {@code inMemory}, with which the user minimizes disk writes. */
     private static final long COMMIT_IN_MEMORY = 15_000;
     /** The commit delay after an output was sent. A crash before that commit repeats the output. */
     private static final long COMMIT_SOON = 20;
@@ -59,13 +59,13 @@ final class GroupRun implements AutoCloseable {
     private final HeldKanban unacked = new HeldKanban();
     private final RedisSync sync = new RedisSync();
     /**
-     * Tasks that free payloads (data stored outside a kanban). They don't wait for Redis to sync, because a camera
-     * sends its next frame only when an earlier one is freed.
+     * Tasks that free payloads (data stored outside a kanban) at the next commit. They don't wait for Redis to sync
+     * that commit, because a camera sends its next frame only when an earlier one is freed.
      */
     private final List<Runnable> freeAtCommit = new ArrayList<>();
     /**
-     * Whether the group commits to Redis. A stateless group doesn't need to: a redelivered kanban yields the same
-     * outputs, so it stays unacknowledged until they are confirmed.
+     * Whether the group commits to Redis while it runs. A stateless group doesn't need to. It acknowledges an input
+     * only after the outputs are confirmed, and a redelivered input yields the same outputs.
      */
     private final boolean usesStore;
 
@@ -93,6 +93,7 @@ final class GroupRun implements AutoCloseable {
         confirms = new Confirms(groupThread);
         poison = new PoisonKanbanDetector(context.store());
         log = new GroupLog(context);
+        // Create the downstream members first, because each member links to the next ones.
         for (int i = rules.size() - 1; i >= 0; i--) {
             this.journals.put(rules.get(i).instance(), journals.get(i));
             members.putFirst(
@@ -114,8 +115,8 @@ final class GroupRun implements AutoCloseable {
 
     void start() throws InterruptedException {
         if (feedsState) {
-            // Output IDs are derived from a rule's name. Store it, so that duplicates are recognized even after a
-            // rename.
+            // Output IDs are derived from a rule's name. Store the name, so that the IDs stay the same after a rename
+            // and duplicates are still recognized.
             journals.values().forEach(RuleJournal::keepName);
             context.store().commit(journals);
         }
@@ -198,9 +199,10 @@ final class GroupRun implements AutoCloseable {
 
     /**
      * Stores a stateless group's unconfirmed outputs and handled IDs when it ends. Otherwise a changed name or route
-     * would give the same outputs new IDs.
+     * would give the same outputs new IDs. A group that feeds a stateful rule always stores them, because
+     * {@code services.yml} may also change while AION is stopped.
      *
-     * @param replaced whether {@code services.yml} has changed; it may also change later, while AION is stopped
+     * @param replaced whether the group ends because {@code services.yml} has changed
      */
     void handOver(boolean replaced) {
         if (!usesStore && feedsState) {
@@ -221,15 +223,16 @@ final class GroupRun implements AutoCloseable {
         long start = Uptime.millis();
         if (usesStore && unacked.hasCommitted() && sync.isDue(start)) {
             sync.record(context.store().isSyncing(), start, Uptime.millis());
-            // If Redis was killed during a disk stall, it also looks idle afterwards but has lost commits.
+            // "No sync is running" is also what Redis reports if it was killed during a disk stall and has lost
+            // commits. So verify that the commits are still there.
             context.store().check(journals);
         }
         unacked.acknowledge(usesStore ? sync.safeUntil() : Long.MAX_VALUE, sync.isStalled());
     }
 
     /**
-     * Returns whether to wait for an inbox to fill. While a removed rule drains, one source's kanban are split over two
-     * queues, and ordering them requires the heads of both.
+     * Returns whether to wait for an inbox to fill. While a removed rule drains its queue, one sender's kanban are
+     * split over two queues. To keep their order, the first kanban of both queues must be known.
      */
     private boolean awaitsBacklog() {
         return hasLeaving
@@ -243,8 +246,8 @@ final class GroupRun implements AutoCloseable {
     private @Nullable GroupMember nextToWork() {
         long now = Uptime.millis();
         members.sequencedValues().reversed().forEach(member -> member.updateReadiness(now));
-        // Check this before comparing the heads. Otherwise a kanban that arrives in between would end the wait but
-        // still be overtaken.
+        // Check this before comparing the inboxes. In the reverse order, an older kanban could arrive after the
+        // comparison, end the wait, and be overtaken by the newer one that the comparison chose.
         if (awaitsBacklog()) {
             return null;
         }

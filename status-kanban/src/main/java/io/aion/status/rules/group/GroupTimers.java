@@ -21,7 +21,7 @@ import java.util.Map;
  */
 final class GroupTimers {
 
-    /** The longest pause between two calls of {@link #wake}. */
+    /** The longest time between two calls of {@link #wake}. */
     private static final long TICK = 1_000;
     /** The interval between checks of a queue that is not empty. */
     private static final long RETRY = 100;
@@ -30,8 +30,8 @@ final class GroupTimers {
     /** How long an upstream backlog may delay a window. A late total is better than an incomplete one. */
     private static final long MAX_WINDOW_HOLD = 3_600_000;
     /**
-     * After a backlog that lasted at least this long, timers wait this long again, so that its last kanban can pass
-     * through the upstream handlers.
+     * The extra wait after an upstream backlog has cleared, so that its last kanban can pass through the upstream
+     * handlers. It applies only if the backlog itself lasted at least this long.
      */
     private static final long SETTLE = 1_000;
 
@@ -50,7 +50,6 @@ final class GroupTimers {
     /** Since when each rule has continuously had an upstream backlog. */
     private final Map<Instance, Long> heldSince = new HashMap<>();
 
-    /** When each rule's {@link #SETTLE} wait ends. */
     private final Map<Instance, Long> settledAt = new HashMap<>();
 
     /**
@@ -96,13 +95,14 @@ final class GroupTimers {
                 member.checkCaughtUp(now);
                 notBefore = now + RETRY;
             } else if (next > until) {
-                // No timer is due yet, so pause at most until the next one.
+                // No timer is due yet, so sleep at most until the next one.
                 heldSince.remove(member.definition.instance());
                 pause = Math.min(until + pause, next) - until;
             } else if (member.inbox.isReading() && (isScheduled(member) || nothingWaits(member, until - next))) {
                 for (int i = 0; member.rule.wake(until); i++) {
                     if (i == MAX_WAKES || members.values().stream().anyMatch(one -> one.journal.hasLargeOutputs())) {
-                        // The downstream rules must receive the remaining outputs before their own timers fire.
+                        // Continue in the next turn. The downstream rules must receive the remaining outputs before
+                        // their own timers fire.
                         return 0;
                     }
                 }
@@ -120,8 +120,9 @@ final class GroupTimers {
     }
 
     /**
-     * Returns whether no older kanban can still reach the rule. Its own queue is checked last, to catch a kanban that
-     * has just left an upstream queue. Once the timer has been held for the maximum time, only that queue counts.
+     * Returns whether no older kanban can still reach the rule. The rule's own queue is checked last, to catch a kanban
+     * that has just left an upstream queue. Once the timer has been held for the maximum time, only the rule's own
+     * queue counts.
      *
      * @param overdue how long ago the timer was due
      */
@@ -138,7 +139,7 @@ final class GroupTimers {
     }
 
     /**
-     * Records whether the upstream queues are clear. Returns true if they are, and any {@link #SETTLE} wait has passed.
+     * Records whether the upstream queues are clear. Returns {@code true} if they are, and any grace period has passed.
      */
     private boolean hasSettled(Instance rule, boolean clear) {
         long now = Uptime.millis();

@@ -15,13 +15,13 @@ import java.util.List;
  */
 final class HeldKanban {
 
-    /** A commit is needed after this many messages, or after {@link #BATCH_BYTES}. That amount is one batch. */
+    /** A commit is needed after this many messages, or after {@link #BATCH_BYTES}. Either amount is called a batch. */
     private static final int BATCH = RuleInbox.PREFETCH / 4;
 
     private static final long BATCH_BYTES = 1 << 20;
     /**
-     * If more batches were held, RabbitMQ's prefetch limit would soon stop deliveries. So beyond this number, up to
-     * {@link #BATCH} committed messages are acknowledged before their disk sync, unless the disk is stalled.
+     * The number of unacknowledged batches at which RabbitMQ's prefetch limit is about to stop deliveries. Beyond it,
+     * one batch of committed messages is acknowledged before Redis has synced it, unless the disk is stalled.
      */
     private static final int MAX_BATCHES = 3;
 

@@ -12,17 +12,18 @@ import org.slf4j.LoggerFactory;
  * Resends the messages with which rules (built-in processing steps) record their kanban in RabbitMQ's log stream. Such
  * a message fails while the rule's exchange is missing or unbound, as after a change of services.yml. Thread-safe.
  *
- * <p>Connected rules share one thread ({@link RuleGroup}), and retrying on it could deadlock. The service broker binds
- * a new rule's exchange only after it has moved the kanban that wait for the following rule, and that move may need the
- * thread to keep working. The retries therefore run in the background.
+ * <p>Connected rules share one thread ({@link RuleGroup}), and retrying on it could deadlock. For example, when a rule
+ * is inserted before another, the service broker first moves the second rule's waiting kanban, and only then binds the
+ * new rule's exchange. That move may need the thread to keep handling kanban. The retries therefore run in the
+ * background.
  */
 final class LogRetries implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRetries.class);
 
     /**
-     * How long a message may wait before its rule pauses, in milliseconds. The exchange is normally bound 2 s after a
-     * change of services.yml, and a sender retries at least every 5 s.
+     * How long a message may wait before its rule pauses. The exchange is normally bound 2 s after a change of
+     * services.yml, and a sender retries at least every 5 s.
      */
     private static final long MAX_WAIT = 10_000;
 
@@ -75,6 +76,7 @@ final class LogRetries implements AutoCloseable {
     }
 
     private SendBuffer open() {
+        // The buffer does not count toward the byte limit that the rules' outputs share, and needs no strict order.
         return new SendBuffer(new AtomicLong(), () -> OutputSender.persistent(context.sender(false)));
     }
 }

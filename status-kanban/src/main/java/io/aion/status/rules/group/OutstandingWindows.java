@@ -20,7 +20,10 @@ final class OutstandingWindows {
     /** Maps each window's end time to the {@link Uptime} until which it counts as outstanding. */
     private final NavigableMap<Long, Long> deadlines = new TreeMap<>();
 
-    /** Sets the open windows. All others count as closed, so their results must already be queued for sending. */
+    /**
+     * Replaces the set of open windows. The other windows count as closed, so the caller must already have queued their
+     * results for sending.
+     */
     synchronized void update(Set<Long> open, long now) {
         deadlines.replaceAll((_, until) -> Math.min(until, now + IN_TRANSIT));
         deadlines.values().removeIf(until -> until <= now);

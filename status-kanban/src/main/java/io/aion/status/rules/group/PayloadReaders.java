@@ -44,7 +44,8 @@ final class PayloadReaders {
             });
             return new Output(payloads.write(payloads.attach(kanban, forwarded)).kanban(), output.time());
         } catch (RuntimeException e) {
-            // The next service that needs the payload reports the cause. The others must still get the kanban.
+            // Forward the kanban unchanged. A microservice that needs the payload will report the error, and the others
+            // must still get the kanban.
             return output;
         }
     }

@@ -10,9 +10,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Detects a poison kanban: one that repeatedly crashes the whole process, or a {@link RuleGroup} (built-in processing
- * steps, called rules, that share a thread and restart together). RabbitMQ's delivery count also rises for the hundreds
- * of kanban prefetched with it, so that count only marks suspects. Their unfinished attempts are then counted in Redis.
+ * Detects a poison kanban: one that repeatedly crashes the whole process or a {@link RuleGroup}. A group consists of
+ * rules (built-in processing steps) that share a thread and restart together.
+ *
+ * <p>RabbitMQ's delivery count can't identify such a kanban, because a crash also raises the count of the hundreds of
+ * kanban that were prefetched with it. So the delivery count only marks suspects, and this class counts each suspect's
+ * unfinished attempts in Redis.
  */
 final class PoisonKanbanDetector {
 
@@ -78,8 +81,8 @@ final class PoisonKanbanDetector {
     }
 
     /**
-     * Returns the number of earlier deliveries. It is always 0 for a {@code fast} rule, whose classic queue does not
-     * count them.
+     * Returns the number of earlier deliveries. It is always 0 for a rule with the setting {@code fast}, which uses a
+     * classic queue. Such a queue does not count deliveries.
      */
     private static long earlierDeliveries(QueueDelivery delivery) {
         Map<String, Object> headers =

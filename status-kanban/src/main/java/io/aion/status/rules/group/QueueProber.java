@@ -20,21 +20,24 @@ public final class QueueProber implements ChannelRecovery.User, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueueProber.class);
 
     /**
-     * How long senders need after an outage, in milliseconds. AION's clients wait up to 5 s to reconnect, then send
-     * their buffered kanban.
+     * How long senders need to catch up after an outage. AION's clients wait up to 5 s to reconnect, then send their
+     * buffered kanban.
      */
     private static final long RECONNECT_WAIT = 10_000;
 
-    /** If a query takes more milliseconds than this, RabbitMQ has stalled the senders too. */
+    /** If a query takes longer than this, RabbitMQ is assumed to have stalled the senders as well. */
     private static final long STALLED = 1_000;
 
-    /** The state of a queue. */
+    /** The result of {@link #probe}. */
     public enum Probe {
         MISSING,
+        /** The queue has neither ready kanban nor a consumer. */
         EMPTY,
         /** No kanban is ready, but a consumer may hold unacknowledged ones. */
         CONSUMED,
+        /** Kanban are ready for delivery. */
         WAITING,
+        /** RabbitMQ did not report the state. */
         UNKNOWN
     }
 

@@ -4,9 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Determines which commits (writes of the state of AION's built-in rules) Redis has synced to disk. Redis 7.0 has no
- * command for that, but it reports whether a sync is running, and it starts the next sync within a second. A commit is
- * therefore durable once two later polls, more than a second apart, have both found no sync running.
+ * Determines which commits Redis has synced to disk. A commit writes the state of AION's built-in rules.
+ *
+ * <p>Redis 7.0 has no command for this question. However, it reports whether a sync is running, and always starts the
+ * next sync within a second. A commit is therefore durable once two later polls, more than a second apart, have both
+ * found no sync running.
  *
  * <p>Times are {@link Uptime} milliseconds.
  */
@@ -26,6 +28,7 @@ final class RedisSync {
      */
     private static final long MAX_WAIT = 60_000;
 
+    /** The times of the recent polls that found no sync running, oldest first. */
     private final Deque<Long> idleAt = new ArrayDeque<>();
     private long lastPoll;
     private long busySince = Long.MAX_VALUE;

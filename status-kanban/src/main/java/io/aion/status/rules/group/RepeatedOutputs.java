@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Remembers the unconfirmed outputs that rules resend when they start. These may already have arrived over the routes
- * of an earlier {@code services.yml}. If a rule has since been inserted into a route or removed from it, the duplicate
- * reaches the receiver under another ID. The receiver uses this record to recognize it.
+ * Remembers the unconfirmed outputs that rules resend when they start. Those outputs may already have arrived over the
+ * routes of an earlier {@code services.yml}. If a rule has since been inserted into a route or removed from it, the
+ * duplicate reaches the receiver under another ID. The receiver uses this class to recognize such a duplicate.
  */
 public final class RepeatedOutputs {
 

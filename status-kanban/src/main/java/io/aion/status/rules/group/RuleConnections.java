@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RuleConnections implements AutoCloseable {
 
-    /** Checks the state of queues. */
     public final QueueProber queues;
 
     final BrokerConnection sending;
@@ -30,8 +29,8 @@ public final class RuleConnections implements AutoCloseable {
     }
 
     /**
-     * Returns the connection on which rules send batches of kanban to the log stream, and opens it on first use. Kanban
-     * that are sent as transient messages bypass that stream, so they are logged separately.
+     * Returns the connection on which rules send batches of copies to the kanban log, and opens it on first use. The
+     * copies are needed for kanban that are sent as transient messages, which bypass the log.
      */
     synchronized BrokerConnection logging() {
         if (logging == null) {

@@ -45,9 +45,12 @@ public final class RuleGroup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RuleGroup.class);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
-    /** The retry delay after repeated errors that no kanban explains. Each out-of-memory error can harm all of AION. */
+    /**
+     * The retry delay after repeated errors that can't be traced to one kanban. It is long because each out-of-memory
+     * error can harm all of AION.
+     */
     private static final Duration SLOW_RETRY = Duration.ofMinutes(1);
-    /** The polling interval while the groups have yet to be updated for a new {@code services.yml}. */
+    /** The polling interval while the group waits to be updated for a changed {@code services.yml}. */
     private static final Duration REGROUP = Duration.ofMillis(10);
 
     /** The timeout for stopping, and for calls from other threads. */
@@ -70,8 +73,8 @@ public final class RuleGroup implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean replaced;
     /**
-     * The number of errors, such as out of memory, since the group last ran for a minute or gave up the kanban that
-     * caused them.
+     * The number of {@link Error}s, such as out of memory. It is reset once the group has run for a minute, or has
+     * dead-lettered the kanban that caused them.
      */
     private int errors;
 
@@ -104,7 +107,8 @@ public final class RuleGroup implements AutoCloseable {
      * Returns how many kanban wait inside an instance, either to be handled or for room in a queue. Returns empty in
      * the same cases as {@link #read}, and during a failure.
      *
-     * @param held the unacknowledged kanban of its queue, most of which have been handled and only wait for the commit
+     * @param held the number of unacknowledged kanban of its queue. Most of them have been handled, and only wait for
+     *     the commit
      */
     public Optional<Long> waiting(Instance instance, long held) {
         return member(instance)
@@ -195,7 +199,7 @@ public final class RuleGroup implements AutoCloseable {
                 boolean started = false;
                 while (!closed && !started) {
                     started = attempt(inboxes);
-                    // Slow down only after more errors than it takes to identify a kanban that causes them.
+                    // Use the long delay only after more errors than it takes to identify a kanban that causes them.
                     long retryAt =
                             Uptime.millis() + (errors > 2 * PoisonKanbanDetector.MAX ? SLOW_RETRY : RETRY).toMillis();
                     while (!closed && Uptime.millis() < retryAt) {
@@ -296,8 +300,8 @@ public final class RuleGroup implements AutoCloseable {
     }
 
     /**
-     * Runs a call on the group's thread. Returns empty if it fails or times out, and does not wait while the group is
-     * failing.
+     * Runs a call on the group's thread. Returns empty if the call fails or times out. While the group is failing, the
+     * timeout is zero.
      */
     private <T> Optional<T> call(Call<T> call) {
         FutureTask<T> task = new FutureTask<>(() -> call.on(Objects.requireNonNull(run)));

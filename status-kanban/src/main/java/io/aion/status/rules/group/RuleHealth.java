@@ -18,8 +18,8 @@ final class RuleHealth {
     /** The number of consecutive slow or rejected kanban that indicates a problem with the rule itself. */
     private static final int STREAK = 3;
     /**
-     * The maximum time that a rule may use in one turn, for example when the preceding rule splits a long list into one
-     * kanban per element.
+     * The maximum time that a rule may use in one turn. The limit matters when, for example, the preceding rule splits
+     * a long list into one kanban per element.
      */
     private static final long MAX_IN_TURN = 2_000;
     /** Shorter waits are not reported. */
@@ -55,7 +55,7 @@ final class RuleHealth {
      */
     synchronized void finished(String refusal, long now) {
         lastDuration = now - startedAt;
-        // Count at most SLOW per kanban, because a single long duration may be a pause of the whole process.
+        // Cap the time per kanban, because a single long duration may be a pause of the whole process.
         turnTime += Math.min(lastDuration, SLOW);
         startedAt = Long.MAX_VALUE;
         slowInARow = lastDuration > SLOW ? slowInARow + 1 : 0;
@@ -71,8 +71,8 @@ final class RuleHealth {
     }
 
     /**
-     * Returns whether further kanban in this turn must wait in the rule's RabbitMQ queue instead of coming directly
-     * from the preceding rule, so that the group can do its other work.
+     * Returns whether the rule has used up its time in this turn. Further kanban from the preceding rule then go to the
+     * rule's RabbitMQ queue, so that the group can do its other work.
      */
     synchronized boolean hasUsedUpTurn() {
         return turnTime > MAX_IN_TURN;
@@ -91,7 +91,11 @@ final class RuleHealth {
         overdueSince = overdue ? Math.min(overdueSince, now) : Long.MAX_VALUE;
     }
 
-    /** Returns the first problem that keeps the rule from evaluating its input, if any. */
+    /**
+     * Returns the first problem that keeps the rule from evaluating its input, if any.
+     *
+     * @param unrouted whether the rule is paused because its exchange is missing or unbound
+     */
     synchronized Optional<RuleTrouble> trouble(RuleInbox inbox, RuleOutbox outbox, boolean unrouted, long now) {
         if (!inbox.isReading()) {
             return trouble(RuleTrouble.Cause.NO_QUEUE, "it can't read its queue; if this lasts, check RabbitMQ");

@@ -24,7 +24,10 @@ import java.util.concurrent.Semaphore;
  */
 final class RuleInbox implements AutoCloseable {
 
-    /** Allows 100 kanban per second to wait for Redis's disk sync. Each kanban uses memory until it is acknowledged. */
+    /**
+     * Large enough for 100 kanban per second to wait for Redis's disk sync. It is no larger, because each kanban uses
+     * memory until it is acknowledged.
+     */
     static final int PREFETCH = 512;
 
     /**
@@ -34,10 +37,10 @@ final class RuleInbox implements AutoCloseable {
     private static final int DECODED_BYTES = 4 << 20;
     /** The minimum size charged per kanban, which limits the buffer to 64 kanban. */
     private static final int MIN_BYTES = DECODED_BYTES / 64;
-    /** How long kanban may still be in transit after subscribing or after a backlog, in milliseconds. */
+    /** How long kanban may still be in transit after subscribing or after a backlog. */
     private static final long IN_TRANSIT = 300;
 
-    /** If subscribing takes more milliseconds than this, the queue is assumed not to exist. */
+    /** If subscribing takes longer than this, the queue is assumed not to exist. */
     private static final long SUBSCRIBE_TIMEOUT = 2_000;
 
     private record Decoded(QueueDelivery delivery, int bytes) {}
@@ -91,8 +94,8 @@ final class RuleInbox implements AutoCloseable {
     }
 
     /**
-     * Returns an upper bound on the kanban that were received but not yet taken by the group. If the reader may hold
-     * more than this buffer shows, that is the whole prefetch.
+     * Returns an upper bound on the number of kanban that were received but not yet taken by the group. If the reader
+     * may hold further kanban outside this buffer, returns {@link #PREFETCH}.
      */
     int unhandled() {
         return capacity.hasQueuedThreads() || closed || reader.isUnpacking() ? PREFETCH : waiting.size();

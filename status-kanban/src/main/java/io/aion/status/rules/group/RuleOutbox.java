@@ -23,13 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a rule instance's kanban to RabbitMQ: to its next services, to its own queue if it can't take them now, or to
- * the dead-letter queue {@code dead}. Each destination has its own buffer, so that a full {@code dead} can't delay an
- * alarm.
+ * Sends a rule instance's kanban to RabbitMQ. There are three destinations: the next services, the instance's own
+ * queue, and the dead-letter queue. Each has its own buffer, so that a full dead-letter queue can't delay an alarm.
  *
- * <p>Connected rules pass kanban to each other in memory, so a rule's own queue serves as its overflow. A
- * <em>stored</em> output was committed to Redis with the rule's state, and is resent after a crash. To <em>park</em> a
- * kanban means to send it to {@code dead}.
+ * <p>Connected rules pass kanban to each other in memory. If a rule can't take a kanban at the moment, the kanban goes
+ * to that rule's own queue instead. A <em>stored</em> output was committed to Redis with the rule's state, and is
+ * resent after a crash.
  */
 final class RuleOutbox implements AutoCloseable {
 
@@ -57,7 +56,7 @@ final class RuleOutbox implements AutoCloseable {
                         ? OutputSender.inMemory(
                                 context.sender(strict), context.batchSender(), definition.inMemory(), instance)
                         : OutputSender.persistent(context.sender(strict)));
-        // The argument of sender() selects strict order.
+        // The boolean argument selects strict order.
         ownQueue = new SendBuffer(unconfirmed, () -> OutputSender.persistent(context.sender(true)));
         dead = new SendBuffer(unconfirmed, () -> OutputSender.persistent(context.sender(false)));
     }
@@ -108,7 +107,7 @@ final class RuleOutbox implements AutoCloseable {
         };
     }
 
-    /** Sends a message to {@code dead}, from where an operator can resend it to this instance's queue. */
+    /** Sends a message to the dead-letter queue, from where an operator can resend it to this instance's queue. */
     CompletableFuture<Void> park(AMQP.BasicProperties properties, byte[] body, String reason) {
         KanbanLogLine.about(LOG.atWarn(), properties)
                 .log(

@@ -5,11 +5,12 @@ import io.aion.topology.Names.Instance;
 import java.util.Map;
 
 /**
- * The state of one rule instance, taken while no kanban was in transit between the connected rules that share its
- * thread.
+ * A copy of the state of one rule instance. A rule is a built-in microservice, such as an alarm. Connected rules are
+ * copied together, at a moment when no kanban is in transit between them.
  *
- * @param entries the state entries by name, with their wake-up time {@code due} on the wall clock
- * @param taken for each sender ({@code service.number}), the send time of the last kanban that the instance has
- *     consumed since it started, in epoch microseconds
+ * @param kind the type of rule, such as {@code alarm}
+ * @param entries the state entries by name; the time at which an entry's timer is due is on the wall clock
+ * @param taken maps each sender ({@code service.number}) to the send time of its last kanban that this instance has
+ *     consumed, in epoch microseconds. It covers only the time since the instance started
  */
 public record RuleSnapshot(Instance instance, String kind, Map<String, StateEntry> entries, Map<String, Long> taken) {}

@@ -61,13 +61,15 @@ public final class RuleStore {
             """.formatted(RuleJournal.VERSION), Long.class);
 
     /**
-     * Assigns a hash to a configured rule. KEYS are the hashes of its current and former names. ARGV are its kind, its
-     * {@linkplain RuleDefinition#form form} (how its entries are keyed), the prefix of set-aside hashes, and its name.
+     * Assigns a stored hash to a configured rule. KEYS are the hashes for the rule's current and former names. ARGV are
+     * the rule's kind, its form (see {@link RuleDefinition#form}), the key prefix of set-aside hashes, and its name.
      *
-     * <p>The script adopts the most recently used hash, judging by the field "unused", which counts hours and is absent
-     * while a hash is in use. If the kind or form has changed, it sets the old entries aside in a separate hash, and
-     * restores any earlier ones of the new kind and form. Set-aside hashes are named by the seed, a random ID that
-     * survives a rename.
+     * <p>The script picks the most recently used of those hashes, and renames it to the current name. A hash's field
+     * "unused" counts the hours since its last use, and is absent while it is in use.
+     *
+     * <p>If the kind or form has changed, the old entries no longer fit the rule. The script then sets them aside in a
+     * separate hash, and restores any entries that were set aside earlier for the new kind and form. The key of a
+     * set-aside hash contains the rule's seed, a random ID that survives a rename.
      */
     private static final RedisScript<Long> CLAIM = RedisScript.of("""
             local own, kind, form, aside = KEYS[1], ARGV[1], ARGV[2], ARGV[3]
@@ -103,8 +105,9 @@ public final class RuleStore {
             """, Long.class);
 
     /**
-     * Ages an unused hash and deletes it when it is too old. It counts hours instead of setting an expiry, because the
-     * wall clock may jump, and an earlier release that reuses the state would not clear the expiry.
+     * Ages an unused hash and deletes it when it is too old. The script counts hours instead of setting an expiry, for
+     * two reasons. The wall clock may jump. And after a downgrade, an earlier release of AION would use the hash again
+     * without clearing the expiry.
      */
     private static final RedisScript<Long> AGE = RedisScript.of("""
             if redis.call('EXISTS', KEYS[1]) == 1 and redis.call('HINCRBY', KEYS[1], 'unused', ARGV[1]) > %d then
@@ -138,7 +141,10 @@ public final class RuleStore {
         prefix = "aion:{rules:" + namespace + "}:";
     }
 
-    /** Returns an instance's stored fields, even if it has been renamed or was temporarily removed. */
+    /**
+     * Returns an instance's stored fields. First claims its hash, which may be stored under a former name or be marked
+     * as unused.
+     */
     Map<String, String> read(RuleDefinition rule) {
         writeHandedOver();
         Instance instance = rule.instance();

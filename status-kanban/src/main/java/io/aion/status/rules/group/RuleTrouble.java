@@ -3,9 +3,10 @@ package io.aion.status.rules.group;
 import io.aion.topology.Names.Instance;
 
 /**
- * The reason why a rule instance can't evaluate its input.
+ * The reason why an instance of a rule (a built-in microservice, such as an alarm) can't evaluate its input.
  *
- * @param text the cause and the remedy, as a human-readable clause
+ * @param number the instance number
+ * @param text the cause and the fix, as a human-readable clause
  */
 public record RuleTrouble(String service, int number, Cause cause, String text) {
 
@@ -15,15 +16,15 @@ public record RuleTrouble(String service, int number, Cause cause, String text) 
         GIVES_UP,
         /** The rule takes so long per kanban that others queue up. */
         SLOW,
-        /** The {@code dead} queue does not accept the kanban that the rule rejects. */
+        /** The dead-letter queue is full, and does not accept the kanban that the rule rejects. */
         DEAD_FULL,
         /** A downstream queue does not accept the rule's outputs. */
         NEXT_FULL,
         /** The rule's state can't be read or stored. */
         NO_STATE,
-        /** The rule can't consume its queue, or RabbitMQ is blocking publishers. */
+        /** The rule can't consume its queue, its routes are not set up yet, or RabbitMQ is blocking publishers. */
         NO_QUEUE,
-        /** An upstream microservice is not forwarding kanban. */
+        /** Kanban are held up before they reach the rule, for example by a stuck microservice. */
         UPSTREAM,
         /** The rule has failed for another reason, such as running out of memory. */
         FAILED

@@ -21,22 +21,24 @@ import org.jspecify.annotations.Nullable;
 final class SendBuffer implements AutoCloseable {
 
     /**
-     * The capacity in messages. Messages to a microservice with {@code inMemory: yes} are confirmed in batches, and two
-     * batches fit. The capacity is below {@link RuleInbox#PREFETCH}, the number of inputs that RabbitMQ delivers
-     * without an acknowledgement. Stateless rules acknowledge an input only when its outputs are confirmed, so a larger
-     * buffer could use up the prefetch, which the connected rules need too.
+     * The capacity in messages. It must hold two of the batches in which RabbitMQ confirms the messages to a
+     * microservice with {@code inMemory: yes}.
+     *
+     * <p>It must also stay below {@link RuleInbox#PREFETCH}, the limit on unacknowledged inputs. A stateless rule
+     * acknowledges an input only when its outputs are confirmed. With a larger buffer, one blocked destination could
+     * therefore use up the prefetch, and the connected rules would get no input either.
      */
     private static final int MAX_MESSAGES = 200;
-    /** The capacity in bytes: two such batches of large messages. */
+    /** The capacity in bytes, enough for two confirm batches of large messages. */
     private static final long MAX_BYTES = 512 << 10;
 
     /**
-     * The limit for all buffers together. Above it, every buffer counts as full unless it is empty, so a blocked rule
-     * can't stop the others.
+     * The limit for all buffers together. Above it, every non-empty buffer counts as full. An empty buffer still
+     * accepts a message, so that a blocked rule can't stop the others.
      */
     private static final long MAX_TOTAL_BYTES = 4 << 20;
 
-    /** The milliseconds without a confirm after which the buffer is stalled. A queue with room confirms much sooner. */
+    /** The time without a confirm after which the buffer is stalled. A queue that is not full confirms much sooner. */
     private static final long STALLED_AFTER = 2_000;
 
     /** Publishes one message, and returns its confirm. */
@@ -117,8 +119,8 @@ final class SendBuffer implements AutoCloseable {
     }
 
     /**
-     * Adjusts the byte counts. The count stops at 0, because closing has already subtracted the messages that complete
-     * later.
+     * Adjusts this buffer's byte count and the shared one. This buffer's count stops at 0, because {@link #close}
+     * subtracts all messages at once, including those that complete afterwards.
      */
     private void addBytes(long change) {
         long before = bytes.getAndUpdate(held -> Math.max(0, held + change));

@@ -23,8 +23,8 @@ public final class Upstream {
 
     private final Map<Instance, GroupMember> running = new ConcurrentHashMap<>();
     /**
-     * The time windows whose results each rule has yet to deliver. {@link #remove} keeps them, because they stay open
-     * while the rule's group restarts.
+     * The time windows whose results each rule has yet to deliver. {@link #remove} keeps this entry, because the
+     * windows stay open while the rule's group restarts.
      */
     private final Map<Instance, OutstandingWindows> windows = new ConcurrentHashMap<>();
 
@@ -35,9 +35,9 @@ public final class Upstream {
     /**
      * Creates the tracker.
      *
-     * @param oldestUnfinished returns when the flow (the chain of kanban) that led to an instance's oldest unfinished
-     *     kanban began, in epoch milliseconds, or {@link Long#MAX_VALUE} if none is known
-     * @param detours supplies the name of each detour with the receiving microservice
+     * @param oldestUnfinished given an instance, returns when the flow (the chain of kanban) of its oldest unfinished
+     *     kanban began, in epoch milliseconds, or {@link Long#MAX_VALUE} if no such kanban is known
+     * @param detours supplies a map from each detour's queue name to the receiving microservice
      */
     public Upstream(
             QueueProber queues, ToLongFunction<Instance> oldestUnfinished, Supplier<Map<String, String>> detours) {
@@ -57,11 +57,10 @@ public final class Upstream {
 
     /**
      * Returns whether no kanban waits upstream of the rule's own queue: in a program's handler, in a rule of another
-     * group, in a detour, or in an upstream queue. Kanban in a handler count only if their flow began by the given
-     * time.
+     * group, in a detour, or in an upstream queue. Kanban in a handler count only if their flow began by {@code time}.
      *
      * @param group the members of the rule's own group
-     * @param time in epoch milliseconds
+     * @param time when the rule's timer was due, in epoch milliseconds
      */
     boolean isClear(RuleDefinition rule, Set<Instance> group, long time) {
         return rule.awaited().stream().allMatch(other -> oldestUnfinished.applyAsLong(other) > time)

@@ -10,8 +10,8 @@ final class Uptime {
     private Uptime() {}
 
     /**
-     * Returns the elapsed milliseconds. The value is never negative, so 0 and {@link Long#MAX_VALUE} can mean
-     * "immediately" and "never".
+     * Returns the milliseconds since this class was loaded. The value is never negative, so callers can use 0 for
+     * "immediately" and {@link Long#MAX_VALUE} for "never".
      */
     static long millis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - START);

@@ -4,10 +4,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An atomic set of changes to the stored fields of one rule instance.
+ * An atomic set of changes to the stored fields of one instance of a rule (a built-in microservice, such as an alarm).
  *
  * @param version the stored version that the changes are based on; the store rejects them if its version differs
- * @param written the new or replaced fields; a journal's commit includes the next {@link RuleJournal#VERSION}
+ * @param written the new or replaced fields; a regular commit includes {@link RuleJournal#VERSION} with the next
+ *     version
  * @param removed the names of the fields to delete
  */
 public record Commit(long version, Map<String, String> written, Set<String> removed) {}

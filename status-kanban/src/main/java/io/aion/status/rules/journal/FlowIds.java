@@ -29,9 +29,13 @@ final class FlowIds {
         this.seed = seed;
     }
 
-    /** Returns a UUIDv7 that encodes the output's event time, which the next rule and {@code {$time}} read from it. */
+    /**
+     * Returns a UUIDv7 that encodes the output's event time. The next rule and the template placeholder {@code {$time}}
+     * read the time from this ID.
+     */
     String next(Output output) {
         String content = output.key() + '\n' + output.time() + sorted(output.metadata());
+        // Raise the ordinal until the ID differs from all recent ones.
         for (int ordinal = 0; ; ordinal++) {
             UUID hash = UUID.fromString(KanbanId.derived(content, seed, 0, ordinal));
             // 48 bits of time, version 7, and bits of the hash in place of the random ones.

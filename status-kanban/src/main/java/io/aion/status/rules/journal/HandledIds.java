@@ -8,17 +8,16 @@ import java.util.Map;
  * Remembers which kanban a rule (a built-in processing step) has recently handled, so that it recognizes a redelivery.
  * The IDs are in a ring buffer with one slot per RabbitMQ message.
  *
- * <p>A message is a single kanban, or a {@link io.aion.messaging.message.ReadingBatch} of up to 64. The IDs in a batch
- * consist of a timestamp, a part that they all share, and two hex digits that count from 0 (the ordinal). A batch's
- * slot holds the shared part and one bit per ordinal. The ring therefore covers all unacknowledged messages, however
- * large the batches are.
+ * <p>A message is a single kanban, or a {@link io.aion.messaging.message.ReadingBatch} of up to 64. Each ID in a batch
+ * has three parts: a timestamp, a part that the whole batch shares, and the ordinal. The ordinal is the kanban's
+ * position in the batch, as two hex digits. A batch's slot holds the shared part and one bit per ordinal. The ring
+ * therefore covers all unacknowledged messages, however large the batches are.
  */
 final class HandledIds {
     /** No AION consumer has more unacknowledged messages than this, so no more are redelivered after a crash. */
     private static final int SLOTS = 2_000;
 
     private static final int ID_LENGTH = 36;
-    // The offsets in an ID at which the shared part and the ordinal start.
     private static final int AFTER_TIME = 14;
     private static final int ORDINAL = ID_LENGTH - 2;
     private static final String BATCH = "batch ";

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkedRule {
 
-    /** Timers fire this many milliseconds late, to allow for kanban that are still in transit. */
+    /** Timers fire this much later than they are due, to allow for kanban that are still in transit. */
     public static final long SLACK = 1_000;
 
     /** The callbacks through which a rule instance queries and notifies its runtime. */
@@ -49,8 +49,8 @@ public final class LinkedRule {
         long micros();
 
         /**
-         * Returns whether the instance can take a kanban directly from the preceding rule. If not, the kanban goes to
-         * its queue.
+         * Offers the instance a kanban in memory, directly from the preceding rule. Returns {@code false} if the
+         * instance can't take it now, in which case the caller must send the kanban to the instance's queue.
          */
         boolean takesDirectly();
 
@@ -69,12 +69,16 @@ public final class LinkedRule {
         /** Called when the rule starts handling a kanban. */
         void entered(Trail trail);
 
-        /** Returns the kanban, annotated with the payloads that the host may save as files. */
+        /** Returns the kanban, annotated with the payloads that the runtime may save as files. */
         default Kanban annotatePayloads(Kanban kanban) {
             return kanban;
         }
 
-        /** Returns the step with outputs whose payloads are ready to be sent. {@code received} is null if no kanban caused it. */
+        /**
+         * Returns the step with the payloads of its outputs ready to be sent.
+         *
+         * @param received the kanban that caused the step, or {@code null} if a timer or a start caused it
+         */
         default Step settlePayloads(@Nullable Kanban received, Step step) {
             return step;
         }
@@ -104,7 +108,7 @@ public final class LinkedRule {
     private final Function<Instance, LinkedRule> group;
     private final Host host;
 
-    /** The variant of the rule for timers, used when the host knows that no kanban is waiting. */
+    /** The variant of the rule that fires timers. It asks the runtime whether upstream windows are still pending. */
     private final Rule byClock;
 
     /** The variant of the rule for kanban that may arrive out of order. It leaves closing windows to the timers. */
@@ -139,8 +143,8 @@ public final class LinkedRule {
     }
 
     /**
-     * Lets the rule adapt its stored state, which may stem from different settings. The downstream rules must be
-     * started first.
+     * Lets the rule adapt its stored state, which may have been written under different settings. The downstream rules
+     * must be started first.
      */
     public void start() {
         apply(journal.rule.start(journal.state, journal.now()));
@@ -160,7 +164,7 @@ public final class LinkedRule {
      *
      * @param time when the kanban's flow began, in epoch milliseconds
      * @param batched whether it came in a batch of readings
-     * @return the reason for rejecting the kanban, if it must be sent to {@code dead}
+     * @return the reason for rejecting the kanban, if it must be sent to the dead-letter queue
      */
     public Optional<String> receive(Kanban kanban, Trail trail, long time, boolean batched) {
         if (journal.wasHandled(trail.id())) {
@@ -205,7 +209,8 @@ public final class LinkedRule {
         List<EncodedOutput> encoded = new ArrayList<>(1);
         Step step;
         try {
-            // Strip the payloads. They are freed on acknowledgement, long before an alarm may forward the kanban.
+            // Strip the payloads, unless the rule forwards each input at once. They are freed when the input is
+            // acknowledged, and an alarm may forward the kanban long after that.
             Kanban stripped = forwardsEach ? kanban : Payloads.without(host.annotatePayloads(kanban));
             RuleInput input = new RuleInput(stripped, trail.service(), time, entered / 1_000, rerouted);
             step = (inOrder ? journal.rule : outOfOrder).receive(journal.state, input, now);
@@ -213,8 +218,8 @@ public final class LinkedRule {
                 dryRun(step, input, now);
             }
             step = host.settlePayloads(kanban, step);
-            // The ordinal makes an output's ID unique. Where a receipt is logged beside the outputs, it takes ordinal
-            // 0.
+            // The ordinal makes an output's ID unique. If a receipt is logged in addition to the outputs, the receipt
+            // has ordinal 0 and the outputs start at 1.
             int ordinal = forwardsEach ? 0 : 1;
             for (Output output : step.outputs()) {
                 // An output with another event time, such as a closed window, starts a flow of its own.
@@ -246,8 +251,9 @@ public final class LinkedRule {
     }
 
     /**
-     * Runs the outputs through the downstream rules as a dry run. A kanban that is too expensive is thus dead-lettered
-     * once and as a whole, and sibling rules still receive it.
+     * Runs the outputs through the downstream rules without side effects, to find out whether they cause too much work.
+     * If so, the input is dead-lettered once, instead of each of its outputs separately. Other rules that receive the
+     * same input are not affected.
      *
      * @throws RuleRefusalException if the dry run exceeds the input's budget, the work that one kanban may cause
      */

@@ -38,14 +38,14 @@ public final class RuleJournal {
     public static final String VERSION = "version";
 
     /**
-     * How often the clock is committed while the rule only waits for a timer. A crash loses the time since the last
-     * commit.
+     * How often the clock is committed while the rule only waits for a timer. After a crash, the clock resumes at its
+     * last committed time.
      */
     private static final long STORE_CLOCK_EVERY = 10_000;
 
     /**
-     * The size of the outputs, in bytes, at which a commit is due, because a commit holds several copies of them in
-     * memory.
+     * The total size of the waiting outputs at which a commit is due. The limit is needed because a commit holds
+     * several copies of the outputs in memory.
      */
     private static final long LARGE_OUTPUTS = 256 << 10;
 
@@ -94,8 +94,8 @@ public final class RuleJournal {
         boolean sameKind = definition.kind().equals(stored.get(KIND)) && rule.keepsState();
         seed = stored.getOrDefault(SEED, newSeed);
         name = definition.instance().service();
-        // Keep the stored name only if it is a former name of this rule. Otherwise another microservice may have it now
-        // and would derive the same IDs.
+        // Keep the stored name only if it is a former name of this rule. Otherwise another microservice may now have
+        // that name, and both would derive the same IDs.
         earlierName = stored.get(NAME) instanceof String old
                         && definition.formerNames().contains(old)
                 ? old
@@ -120,15 +120,17 @@ public final class RuleJournal {
         });
         outputs.sort(Comparator.comparingLong(UnsentOutput::sequence));
         needsStore = rule.keepsState() || !outputs.isEmpty() || !removed.isEmpty();
-        // The kind is the type of rule. The form says how the fields that the rule remembers are keyed.
+        // RuleStore compares the kind and the form at the next start, to tell whether the stored entries still fit the
+        // rule. The kind is its type, such as alarm. The form says how it keys its remembered values, such as "by
+        // line".
         written.put(KIND, definition::kind);
         written.put(FORM, definition::form);
         written.put(SEED, () -> seed);
     }
 
     /**
-     * Returns the changes that an erasure of personal data makes to the stored fields of an instance that is not
-     * running.
+     * Erases personal data from the stored fields of an instance that is not running. Returns the changes as a commit,
+     * without writing them.
      */
     public static Commit erase(Map<String, String> stored, Erasure erasure) {
         RuleState state = new RuleState();
@@ -138,6 +140,7 @@ public final class RuleJournal {
                 Map.Entry<String, StateEntry> entry = StoredValues.entry(value);
                 state.put(entry.getKey(), entry.getValue());
             } else if (field.startsWith(OUTPUT)) {
+                // Only the content matters here, so the sequence and the instance are dummies.
                 UnsentOutput output = StoredValues.output(0, value, new Instance("", 0));
                 if (erasure.covers(
                         output.kanban().metadata(),
@@ -293,7 +296,7 @@ public final class RuleJournal {
         return !written.isEmpty() || !removed.isEmpty();
     }
 
-    /** Returns and clears the changes since the last commit. */
+    /** Returns the changes since the last commit, and clears them. The caller must write them to the store. */
     public Commit commit() {
         Map<String, String> fields = new HashMap<>();
         written.forEach((field, value) -> fields.put(field, value.get()));
@@ -306,13 +309,17 @@ public final class RuleJournal {
         return commit;
     }
 
-    /** Returns an empty commit, which the store rejects if it has lost an earlier one. */
+    /**
+     * Returns a commit without changes, to verify the stored version. The store rejects it if an earlier commit was
+     * lost.
+     */
     public Commit emptyCommit() {
         return new Commit(version, Map.of(), Set.of());
     }
 
     /**
-     * Replaces {@link #commit} in a stateless group. A later commit still includes the handled IDs and the unconfirmed
+     * Called instead of {@link #commit} in a stateless group. Drops the pending removals, because those fields were
+     * never stored. The pending writes stay, so a later commit still includes the handled IDs and the unconfirmed
      * outputs.
      */
     public void skipCommit() {

@@ -9,10 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reduces an oversized output to its small fields, so that it can be sent to {@code dead}. */
+/** Reduces an oversized output to its small metadata fields, so that it fits into the dead-letter queue. */
 final class SmallFields {
 
-    /** The limits that a field must meet to be kept. */
+    /** The limits that a field must meet to be kept: 4,096 bytes, a nesting depth of 10, and 1,000 values. */
     static final KanbanLimits LIMITS = new KanbanLimits(4_096, 10, 0, 1_000, 4_096, 4_096);
 
     private static final int MAX_FIELDS = 50;

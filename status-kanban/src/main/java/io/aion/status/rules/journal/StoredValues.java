@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredValues {
 
-    /** Limits that are large enough for an entry that contains a received kanban. */
+    /**
+     * Limits that are large enough for an entry that contains a received kanban: 64 MiB, a nesting depth of 110, 10,000
+     * files, and two million values.
+     */
     private static final KanbanLimits LIMITS = new KanbanLimits(64 << 20, 110, 10_000, 2_000_000, 64 << 20, 4_096);
 
     private StoredValues() {}
@@ -38,6 +41,7 @@ public final class StoredValues {
                 new StateEntry(object(fields, "value"), (Long) get(fields, "due"), (Boolean) get(fields, "evictable")));
     }
 
+    /** Serializes an output. */
     static String output(UnsentOutput output) {
         Trail trail = output.trail();
         return write(output.kanban()
@@ -69,10 +73,11 @@ public final class StoredValues {
         Kanban kanban = read(stored);
         Map<String, @Nullable Object> fields = kanban.metadata();
         long entered = (Long) get(fields, "entered");
-        // The way is the output's destination. Earlier releases stored none, and had only outputs for the next services
-        // (NEXT). Those are sent under the instance's current name, and the others under their original sender's.
+        // The field "way" is the destination. Earlier releases did not store it, because all their outputs went to the
+        // next services.
         UnsentOutput.Way way =
                 fields.get("way") instanceof String name ? UnsentOutput.Way.valueOf(name) : UnsentOutput.Way.NEXT;
+        // An output for the next services is sent under the rule's current name. Any other keeps its original sender.
         Instance sender = way == UnsentOutput.Way.NEXT
                 ? instance
                 : new Instance((String) get(fields, "service"), ((Long) get(fields, "number")).intValue());

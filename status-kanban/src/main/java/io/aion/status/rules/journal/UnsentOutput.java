@@ -21,7 +21,7 @@ public record UnsentOutput(long sequence, Kanban kanban, Trail trail, Way way, S
         NEXT,
         /** The instance's own queue, for an input that it could not take directly from the preceding rule. */
         OWN_QUEUE,
-        /** The dead-letter queue, for an input that the instance rejected. */
+        /** The dead-letter queue, for an input that the instance rejected or an output that can't be sent. */
         DEAD
     }
 }

@@ -37,7 +37,8 @@ public final class Leftovers {
         MovedEdges.of(before, file).ifPresent(_ -> expectHold());
         Map<String, Microservice> renamed = file.renamed();
         for (Microservice old : before.microservices().values()) {
-            // These settings need another kind of queue. Kanban wait in a second queue while it is recreated.
+            // A change of 'fast' or 'multiple' needs another type of queue. While the queue is recreated, kanban wait
+            // in a second queue.
             boolean queueChanged = file.microservice(old.name())
                     .filter(now -> now.fast() != old.fast() || now.multiple() != old.multiple())
                     .isPresent();

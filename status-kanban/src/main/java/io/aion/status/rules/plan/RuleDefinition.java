@@ -21,20 +21,21 @@ import java.util.Set;
  * they run on one thread, and pass kanban to each other without RabbitMQ. If a definition changes, its whole group
  * restarts.
  *
+ * @param readyMade the kind of rule and its settings
  * @param formerNames the rule's former names, most recent first
  * @param device the name of this device
  * @param inMemory the connection keys whose kanban are sent as transient messages
  * @param readers the number of targets of each {@code nextService} entry
- * @param cameras the instances whose frames reach the rule; it can't evaluate its input while one of them reports an
- *     outage
+ * @param cameras the sources, such as cameras, whose data reaches the rule. The rule can't evaluate its input while one
+ *     of them reports an outage
  * @param pictureFolders the directories in {@code Data} that may hold its alarm pictures, preferred first
  * @param inside the {@code nextService} entries whose kanban stay in the group, with their targets
  * @param upstream the instances whose queued kanban may still reach the rule
- * @param awaited the upstream instances whose received but unfinished kanban the rule also waits for
+ * @param awaited the upstream programs for which the rule's timers wait even while a kanban is in their handler
  * @param rulesBefore the upstream instances that are rules and don't form a loop with this one
  * @param sendingRules the rules that have a direct route to this one
- * @param closesByClock whether the rule is a window that is fed over several routes or by other windows, so that one
- *     kanban does not prove that all earlier ones have arrived
+ * @param closesByClock whether the rule is a window that only its timer may close. That is the case if it is fed over
+ *     several routes or by other windows, because a late kanban can then follow a newer one
  */
 public record RuleDefinition(
         Instance instance,
@@ -75,8 +76,9 @@ public record RuleDefinition(
     }
 
     /**
-     * Returns how the fields that the rule remembers ({@code keep}) are keyed, such as {@code by line}, or an empty
-     * string if it keeps none. Fields that were stored with a different form can't be reused.
+     * Returns the rule's form, which says how the rule keys the values that it remembers with the setting {@code keep}.
+     * For example, the form is {@code by line} if the rule remembers them per value of the field {@code line}. The form
+     * is empty without {@code keep}. Values that were stored under another form can't be reused.
      */
     public String form() {
         return readyMade.settings().containsKey("keep")
@@ -115,8 +117,8 @@ public record RuleDefinition(
     }
 
     /**
-     * Returns whether kanban that wait for the given microservice may reach this rule. {@link Leftovers#ANY} stands for
-     * kanban that any microservice may receive.
+     * Returns whether the kanban in the given microservice's queue may reach this rule. Always returns {@code true} for
+     * {@link Leftovers#ANY}.
      */
     public boolean isReachedFrom(String service) {
         return service.equals(Leftovers.ANY)
@@ -125,11 +127,11 @@ public record RuleDefinition(
     }
 
     /**
-     * Returns the possibly empty list of rules in the group that receive an output with this key. Returns an empty
-     * optional if the output goes through RabbitMQ.
+     * Returns the rules in the group that receive an output with this key. The list is empty if nothing receives the
+     * output. The optional is empty if the output goes through RabbitMQ instead.
      */
     public Optional<List<Instance>> targetsInside(String key) {
-        // A key without an entry of its own falls back to 'default', unless this kind of rule forbids that.
+        // A key without an entry of its own falls back to 'default'. Some kinds of rule have keys that never fall back.
         boolean hasEntry =
                 readers.containsKey(key) || Rule.keysOnRequest(readyMade.name()).contains(key);
         return Optional.ofNullable(inside.get(hasEntry ? key : Kanban.DEFAULT_KEY));

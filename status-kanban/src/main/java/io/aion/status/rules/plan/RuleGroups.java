@@ -108,19 +108,19 @@ public final class RuleGroups {
                 .values());
     }
 
-    /** Derives a rule's position in the pipeline. {@link RuleDefinition} explains each set. */
+    /** Derives a rule's definition from its position in the pipeline. {@link RuleDefinition} explains each set. */
     private RuleDefinition define(Instance rule, String device) {
         Set<Instance> upstream = reachable(rule, senders, this::forwards);
         upstream.remove(rule);
-        // The rule's timers wait for the kanban that upstream programs are handling. Alarms don't wait for users'
-        // programs, because AION may learn only seconds later that those have finished a kanban.
+        // The rule's timers wait for the kanban that upstream programs are handling. An alarm waits only for built-in
+        // programs. With a user's program, AION may learn only seconds later that a kanban is finished.
         Set<Instance> awaited = upstream.stream()
                 .filter(one -> !isRule(one)
                         && (service(one).readyMade().isPresent()
                                 || !service(rule).has(Trait.RAISES_ALARMS)))
                 .collect(Collectors.toSet());
         Microservice service = service(rule);
-        // The upstream rules, except those in a loop with this one.
+        // Exclude the rules that are in a loop with this one.
         Set<Instance> rulesBefore = upstream.stream()
                 .filter(one ->
                         isRule(one) && !reachable(one, senders, this::forwards).contains(rule))
@@ -140,7 +140,7 @@ public final class RuleGroups {
                 service.inMemory(),
                 routes(rule).inMemoryKeys(service),
                 routes(rule).readers(service, rule.number()),
-                // cameras: the sources whose outage leaves the rule without input.
+                // The sources, such as cameras, whose outage leaves the rule without input.
                 reachable(rule, senders, one -> forwards(one) || service(one).has(Trait.SENDS_PAYLOADS)).stream()
                         .filter(one -> service(one).has(Trait.SOURCE) && !isRule(one))
                         .collect(Collectors.toSet()),
@@ -152,7 +152,8 @@ public final class RuleGroups {
                 senders.getOrDefault(rule, Set.of()).stream()
                         .filter(this::isRule)
                         .collect(Collectors.toSet()),
-                // closesByClock: one kanban does not prove to this window that all earlier ones have arrived.
+                // Whether the rule is a window whose input can arrive out of order, so that only its timer may close
+                // it.
                 service.isWindow()
                         && (merges
                                 || rulesBefore.stream()
@@ -160,8 +161,9 @@ public final class RuleGroups {
     }
 
     /**
-     * Returns the directories for a rule's pictures. Microservices that declare {@code personalData} take precedence,
-     * so that their retention period and erasure cover the files.
+     * Returns the directories for a rule's pictures, normally just the rule's own. An alarm without
+     * {@code personalData} instead uses those of the upstream microservices that declare it, if there are any. Their
+     * retention period and erasure then cover the pictures.
      */
     private List<String> pictureFolders(Instance rule) {
         boolean inherits = service(rule).has(Trait.RAISES_ALARMS)
@@ -193,8 +195,8 @@ public final class RuleGroups {
     }
 
     /**
-     * Returns whether an instance forwards the kanban in its queue. Sources are excluded: writes queued for an
-     * unreachable machine must not delay the alarm about its silence.
+     * Returns whether an instance forwards the kanban in its queue. A source does not count: its queue holds writes to
+     * a machine, and those must not delay the alarm that the machine is unreachable.
      */
     private boolean forwards(Instance instance) {
         return service(instance).hasQueue() && !service(instance).has(Trait.SOURCE);
@@ -211,11 +213,12 @@ public final class RuleGroups {
     private Map<String, List<Instance>> internalRoutes(Instance rule) {
         Microservice service = service(rule);
         InstanceRoutes routes = routes(rule);
-        // Rules in a loop need their queues. So does any target that one entry reaches through RabbitMQ, or kanban with
-        // other keys would overtake.
+        // A target must be reached through its queue in two cases. One is a rule in a loop with this one. The other is
+        // a target that another entry already reaches through RabbitMQ, because kanban passed in memory would overtake
+        // the queued ones.
         Set<Instance> queued = reachable(rule, senders, this::isRule);
         Map<String, List<Instance>> inside = new TreeMap<>();
-        // An entry that needs queues adds its targets to 'queued', which may affect other entries. Repeat until nothing
+        // An entry that needs queues adds to the queued targets, which may affect other entries. Repeat until nothing
         // changes.
         int known;
         do {
@@ -224,8 +227,8 @@ public final class RuleGroups {
             for (String key : service.nextService().keySet()) {
                 List<Destination> entry = routes.entry(service, key, rule.number());
                 List<Instance> targets = localTargets(entry);
-                // An entry stays if all its targets are local rules that need no queue. An entry without targets stays
-                // if it ends the flow of a rule that passes on each input.
+                // An entry is internal if all its targets are local rules that need no queue. An entry without targets
+                // is internal if it ends the flow, and the rule passes on each input.
                 boolean stays = entry.isEmpty()
                         ? service(rule).has(Trait.HANDS_ON_EACH) && routes.endsFlow(rule.service(), key)
                         : targets.size() == entry.size()
