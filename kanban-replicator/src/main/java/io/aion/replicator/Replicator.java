@@ -46,7 +46,7 @@ public final class Replicator implements AutoCloseable {
     private final LogFollower follower;
     /** The time up to which the store has the log, from which the lag is computed. */
     private final StoreWatermark watermark;
-    /** When the next flush is due, by {@link System#nanoTime}; null while nothing waits. */
+    /** When the next flush is due, by {@link System#nanoTime}; null if nothing has been read since the last flush. */
     private @Nullable Long flushAt;
 
     /**
@@ -164,7 +164,7 @@ public final class Replicator implements AutoCloseable {
         flushAt = null;
     }
 
-    /** Writes a batch and returns whether the store must be flushed now. */
+    /** Adds a batch to the store's memory buffer. Returns whether the buffer is full and must be flushed now. */
     private boolean write(List<LogEntry> batch) {
         long now = Micros.now(clock);
         List<KanbanDocument> documents = new ArrayList<>(batch.size());

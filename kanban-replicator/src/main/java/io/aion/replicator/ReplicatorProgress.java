@@ -42,6 +42,7 @@ public final class ReplicatorProgress {
         behindSeconds = seconds;
     }
 
+    /** Records entries that RabbitMQ deleted from the stream before the replicator could read them. */
     void recordMissed(long entries) {
         missed.increment(entries);
     }

@@ -8,8 +8,8 @@ package io.aion.replicator;
 final class StoreWatermark {
 
     /**
-     * The number of consecutive empty polls that show the end of a backlog. A busy RabbitMQ can cause single empty
-     * polls.
+     * The number of consecutive empty polls that mean that the end of the stream is reached. One is not enough, because
+     * a poll of a busy RabbitMQ can be empty despite a backlog.
      */
     private static final int IDLE_POLLS = 5;
 
@@ -27,7 +27,8 @@ final class StoreWatermark {
 
     /** Records a stored batch with the send time of its newest kanban. */
     void stored(long newest, long now) {
-        // A single old kanban, such as one from another device, does not mean that there is a backlog.
+        // If the reader has caught up, an old kanban (such as one from another device) does not mean that there is a
+        // backlog. The watermark therefore does not move back.
         if (!atEnd || newest > watermark) {
             watermark = Math.min(newest, now);
         }

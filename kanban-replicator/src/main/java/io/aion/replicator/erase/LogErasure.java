@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Erases personal data from the kanban log. The caller pages through {@link #find}, deletes the files of the kanban
- * that it gets, and then calls {@link #markErased} to remove them.
+ * Erases personal data from the kanban log. The caller pages through {@link #find}, deletes the files of the returned
+ * kanban, and then calls {@link #markErased} to remove the kanban.
  *
  * <p>The search has two phases. The first finds the kanban that match a person or a time span, and their descendants
  * (the kanban derived from them). The second finds further descendants of the kanban that were already erased.
@@ -47,14 +47,12 @@ public final class LogErasure {
      * as large.
      */
     private static final long MAX_BYTES = 8 << 20;
-    /** The maximum number of descendants per response. The rest are found once these are erased. */
+    /** The number of kanban at which the search for descendants stops. The second phase finds the remaining ones. */
     private static final int MAX_DESCENDANTS = 5_000;
-    /** The time limit of one search. The next call continues it. */
+    /** The time limit of one search. The next call continues where the search stopped. */
     private static final long TIME_LIMIT_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /**
-     * The cursor prefix of the second phase, which checks the already erased kanban after all matches have been found.
-     */
+    /** The cursor prefix of the second phase, which pages through the erased kanban: {@code later ID}. */
     private static final String LATER = "later ";
 
     /** The cursor prefix of the first phase, which searches for matches: {@code before TIME ID}. */
@@ -102,8 +100,8 @@ public final class LogErasure {
     }
 
     /**
-     * Parses a cursor. Any other text starts at the newest kanban, including a cursor from an earlier version with
-     * another order.
+     * Parses a cursor of the first phase. For any other text, such as the cursor of an earlier AION version, the search
+     * starts at the newest kanban.
      */
     private static PageCursor parseCursor(String next) {
         String[] words = next.split(" ", 3);
@@ -185,7 +183,7 @@ public final class LogErasure {
         return new KanbanResult(List.copyOf(all.values()), complete && parents.isEmpty());
     }
 
-    /** Finds the children in the same flows and in flows that these have joined. */
+    /** Finds the children of the given kanban, both in their own flows and in other flows. */
     private KanbanResult children(Set<String> ids, Set<String> flows) {
         KanbanResult sameFlow = store.childrenOf(ids, flows, MAX_DESCENDANTS);
         KanbanResult otherFlows = store.linkedTo(ids, MAX_DESCENDANTS);
@@ -222,15 +220,16 @@ public final class LogErasure {
     }
 
     /**
-     * Records that the kanban belong to an erasure. If {@code chosen.remove()} says that their files are deleted, also
-     * removes them from the log. Otherwise they are recorded as waiting for removal. The record comes first, so that
-     * kanban left by a crash are found again.
+     * Records that the kanban belong to an erasure. If {@code chosen.remove()} is set, their files are already deleted,
+     * and the kanban are also removed from the log. Otherwise they are recorded as waiting for removal. The record is
+     * written before the removal, so that the search finds the kanban again after a crash.
      *
      * @return the number of kanban removed
      * @throws DataAccessException if the store is unreachable
      */
     long markErased(Chosen chosen) {
-        // Only stored kanban count as waiting for removal. Another device may name many that were never here.
+        // Only stored kanban count as waiting for removal. A request from another device may list many kanban that this
+        // device never stored.
         Set<String> waiting = chosen.remove() ? Set.of() : store.storedIds(chosen.kanban());
         store.erased().remember(chosen.erasure(), chosen.kanban(), waiting);
         return chosen.remove() ? store.remove(chosen.kanban()) : 0;
@@ -251,7 +250,7 @@ public final class LogErasure {
     }
 
     /**
-     * Deletes the records of all erasures except the open ones.
+     * Deletes the records of all erasures except those that are still in progress.
      *
      * @throws DataAccessException if the store is unreachable
      */

@@ -19,8 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
  * The API through which the data-sweeper erases kanban from the log.
  *
  * <p>An erasure is a request to erase personal data, and is open until it is complete. The data-sweeper fetches the
- * matching kanban page by page, and has them removed once their files are deleted. The log first records which kanban
- * belong to the erasure, so that they are found again after a crash. Only open erasures need these records.
+ * matching kanban page by page, deletes their files, and then asks the log to remove the kanban. The log first records
+ * which kanban belong to the erasure, so that they are found again after a crash. Only open erasures need these
+ * records.
  */
 @RestController
 public final class LogErasureController {
@@ -63,6 +64,7 @@ public final class LogErasureController {
         });
     }
 
+    /** Runs a call to the store, and turns its failures into status 503. */
     private static <T> T withStore(Supplier<T> call) {
         try {
             return call.get();

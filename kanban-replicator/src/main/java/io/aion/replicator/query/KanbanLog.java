@@ -28,7 +28,7 @@ import org.springframework.dao.DataAccessException;
  */
 public final class KanbanLog {
 
-    /** The maximum size of a trace, which keeps it readable and ends flows that loop. */
+    /** The maximum number of kanban in a trace. The limit keeps a trace readable, even if its flow loops. */
     static final int MAX_HOPS = 1_000;
 
     /** How many times a trace follows links into further flows. */
@@ -36,8 +36,8 @@ public final class KanbanLog {
     /** The page size of an unindexed search, which checks its time limit between pages. */
     private static final int PAGE_SIZE = 500;
     /**
-     * The time limit of one search, since a user is waiting and other services need the CPU. The next page continues
-     * it.
+     * The time limit of one search. It is short, because a user is waiting and other services need the CPU. The request
+     * for the next page continues the search.
      */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
     /**
@@ -63,8 +63,8 @@ public final class KanbanLog {
     }
 
     /**
-     * Returns one page of results for a request's parameters. The store can't evaluate a {@code match}, so that needs a
-     * scan.
+     * Returns one page of results for a request's parameters. Conditions on text and connection key have no index, so
+     * they need a scan of the log.
      */
     KanbanView.Page find(Map<String, List<String>> parameters) {
         KanbanQuery query = KanbanQuery.of(parameters, clock.instant());
@@ -151,7 +151,7 @@ public final class KanbanLog {
         Set<String> wanted = Set.of(flow);
         Set<String> triedIds = new HashSet<>();
         boolean complete = true;
-        // Each round loads the wanted flows, and then finds the unread flows that are joined with them.
+        // Each round loads some flows, and then finds the joined flows that are not loaded yet.
         for (int round = 0; round < MAX_ROUNDS && !wanted.isEmpty(); round++) {
             KanbanResult found = store.ofFlows(wanted, MAX_HOPS - Math.min(MAX_HOPS - 1, graph.size()));
             complete &= found.complete();
@@ -170,7 +170,10 @@ public final class KanbanLog {
         return Optional.of(Trace.of(flow, graph, complete && wanted.isEmpty()));
     }
 
-    /** Returns the parents and children of the trace that are in other flows. */
+    /**
+     * Returns the parents and children of the trace's kanban that are in other flows. The two sets collect the IDs that
+     * have been searched, so that later calls skip them.
+     */
     private List<StoredKanban> neighbours(
             TraceGraph graph, String flow, Set<String> triedParents, Set<String> triedIds) {
         Set<String> parents = graph.unknownParents(flow);
@@ -192,9 +195,10 @@ public final class KanbanLog {
     }
 
     /**
-     * Returns where to search for missing parents. A second or later parent may be anywhere in the log. A first parent
-     * is normally in the same flow, so a missing one is usually deleted or on another device. It is sought only within
-     * a minute of the trace's start, to keep such traces fast.
+     * Returns the part of the log to search for missing parents. A kanban's second and later parents may be anywhere in
+     * the log. Its first parent is normally in the same flow. If a first parent is missing, it was usually deleted or
+     * is on another device. To keep such traces fast, first parents are searched only within a minute of the trace's
+     * start.
      */
     private static Selection parentRange(List<StoredKanban> trace, Set<String> missing) {
         if (trace.stream().flatMap(kanban -> kanban.parents().stream().skip(1)).anyMatch(missing::contains)) {

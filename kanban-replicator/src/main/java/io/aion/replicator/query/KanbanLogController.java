@@ -86,7 +86,10 @@ public final class KanbanLogController {
                                 + " is in the log; it takes a moment to get there, and is kept only so long"));
     }
 
-    /** Returns 404, or 503 while the log lags behind, since the item may just not be stored yet. */
+    /**
+     * Creates the exception for an item that was not found: status 404, or 503 while the log lags behind, because the
+     * item may not be stored yet.
+     */
     private ProblemException missing(String what, String notFound) {
         LogLag now = lag.get();
         return now.behind()
@@ -94,6 +97,7 @@ public final class KanbanLogController {
                 : ProblemException.notFound(notFound);
     }
 
+    /** Runs a query, and turns failures of the store into status 503. */
     private static <T> T withStore(Supplier<T> query) {
         try {
             return query.get();

@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of {@code GET /api/kanban}. All conditions must hold.
+ * The parameters of {@code GET /api/kanban}. A kanban must meet all conditions.
  *
  * @param selection the conditions that the store evaluates
- * @param match the conditions that are applied to its results
- * @param begin the start of the page
+ * @param match the conditions without an index, which filter the store's results
+ * @param begin the position at which the page starts
  * @param limit the maximum number of results
  */
 record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit) {
@@ -39,6 +39,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
 
     private static final int MAX_VALUE_CHARS = 1_024;
     private static final int MAX_CONDITIONS = 16;
+    /** The format of a cursor: the time in epoch microseconds, a hyphen, and the kanban's ID in hexadecimal. */
     private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-((?:[0-9a-f]{2})*)");
     private static final Set<String> KNOWN =
             Set.of("flow", "service", "key", "text", "from", "to", "limit", "next", "receipts");
@@ -76,8 +77,8 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
             }
         }
         if (to == null && !parameters.containsKey("flow")) {
-            // Exclude kanban with future times, which would hide all current ones. A single flow is small enough to
-            // show in full.
+            // Exclude kanban with future times, because they would fill the first page and hide the current kanban. A
+            // single flow is small enough to show in full.
             selection = selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, now.plus(MAX_SKEW)));
         }
         return new KanbanQuery(within(selection, from, to), new Match(text, key), begin, limit);
@@ -100,6 +101,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
         return value;
     }
 
+    /** Applies the parameter {@code receipts}. A receipt is a log entry for a kanban whose handler sent no output. */
     private static Selection receipts(String value, Selection selection) {
         return switch (value) {
             case "true" -> selection;
@@ -153,8 +155,8 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
     }
 
     /**
-     * Returns the possible values of an untyped parameter. For example, {@code 1} matches a number or a string, unless
-     * it is in double quotes.
+     * Returns the metadata values that a parameter's text may stand for. For example, {@code 1} matches the number 1
+     * and the string "1", while {@code "1"} in double quotes matches only the string.
      */
     private static List<@Nullable Object> possibleValues(String value) {
         if (value.length() >= 2 && value.startsWith("\"") && value.endsWith("\"")) {
@@ -170,7 +172,10 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
         };
     }
 
-    /** Parses a short value as a long if that is exact, and else as a double. Returns null for any other text. */
+    /**
+     * Parses a number as a long if that is exact, and otherwise as a double. Returns null if the text is not a number
+     * or is longer than 25 characters.
+     */
     private static @Nullable Object number(String value) {
         if (value.length() > 25) {
             return null;

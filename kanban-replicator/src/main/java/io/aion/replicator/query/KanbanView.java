@@ -9,9 +9,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A kanban as {@code GET /api/kanban} shows it.
  *
+ * @param service the microservice that sent the kanban
+ * @param number the instance number of the sender
+ * @param key the connection key
+ * @param at the time by which the log is ordered, normally the same as {@code sent}
+ * @param entered when the handler that produced the kanban started
+ * @param left when that handler returned
  * @param toDevice the device that the kanban itself addressed; empty if it was routed by services.yml
- * @param toService the microservice that it was sent to directly, manually or from another device; otherwise empty
- * @param bad why its body is missing; otherwise empty
+ * @param toService the microservice that the kanban was sent to directly, manually or from another device; otherwise
+ *     empty
+ * @param size the size of the body in bytes
+ * @param foreign whether the body was not a kanban, and is shown in the metadata
+ * @param bad the reason why the body is missing; empty if it is present
  */
 record KanbanView(
         String id,

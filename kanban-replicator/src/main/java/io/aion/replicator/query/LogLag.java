@@ -19,7 +19,7 @@ public record LogLag(boolean behind, long seconds, Instant storedUntil, String m
     /**
      * Computes the lag.
      *
-     * @param error why nothing is being stored, or empty
+     * @param error the reason why nothing is being stored, or empty if storing works
      */
     public static LogLag of(Instant storedUntil, Instant now, String error) {
         Duration lag = Duration.between(storedUntil, now);
@@ -27,6 +27,7 @@ public record LogLag(boolean behind, long seconds, Instant storedUntil, String m
         if (lag.compareTo(MAX_NORMAL) <= 0) {
             return new LogLag(false, seconds, storedUntil, "");
         }
+        // Show seconds below 2 minutes, minutes below 2 hours, and otherwise hours.
         String span = seconds < 120 ? seconds + " s" : seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
         String why = error.isEmpty() ? "newer kanban wait in RabbitMQ until they are stored" : error;
         return new LogLag(true, seconds, storedUntil, "the log is " + span + " behind: " + why);

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The query conditions that have no index.
+ * The query conditions that have no index, and must be checked on each kanban.
  *
- * @param text a case-insensitive text in the metadata, file names or IDs; empty for any
+ * @param text the text to find in the metadata, file names or IDs, ignoring case; empty for any
  * @param key the connection key; empty for any
  */
 record Match(String text, String key) {

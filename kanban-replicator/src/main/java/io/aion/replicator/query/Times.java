@@ -22,7 +22,8 @@ final class Times {
     }
 
     /**
-     * Returns the milliseconds between two times, or {@code null} if one is unknown. Clock skew can make it negative.
+     * Returns the milliseconds between two times, or {@code null} if either is 0 (unknown). Clock skew can make the
+     * result negative.
      */
     static @Nullable Double millis(long from, long to) {
         return from == 0 || to == 0 ? null : (to - from) / THOUSAND;

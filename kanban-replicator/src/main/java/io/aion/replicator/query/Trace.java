@@ -17,12 +17,18 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
     /**
      * One kanban of a trace.
      *
+     * @param service the microservice that sent the kanban
+     * @param number the instance number of the sender
+     * @param key the connection key
      * @param toDevice the device that the kanban itself addressed; empty if it was routed by services.yml
-     * @param toService the microservice that it was sent to directly, manually or from another device; otherwise empty
+     * @param toService the microservice that the kanban was sent to directly, manually or from another device;
+     *     otherwise empty
+     * @param entered when the handler that produced the kanban started
+     * @param left when that handler returned
      * @param hopMs the time from the latest send or manual resend of a parent until the handler started; {@code null}
      *     if unknown
      * @param workMs the time spent in the handler
-     * @param files the number of its files, which {@code GET /api/kanban/{id}} links to
+     * @param files the number of the kanban's files, which {@code GET /api/kanban/{id}} links to
      */
     public record Hop(
             String id,
@@ -79,7 +85,10 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
                 kanban.fileList().size());
     }
 
-    /** Returns whether the record is a manual resend of a parent to the microservice that then produced the kanban. */
+    /**
+     * Returns whether a log entry records that an operator resent a parent of {@code kanban} to the microservice that
+     * then produced {@code kanban}.
+     */
     private static boolean isResendFor(StoredKanban record, StoredKanban kanban) {
         if (!ByHand.isRecord(record.service(), record.parents()) || record.sent() > kanban.entered()) {
             return false;

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Determines the kanban in the trace of a flow: its own, and their ancestors and descendants in any flow. */
+/** Determines the trace of a flow: the flow's own kanban, plus their ancestors and descendants in any other flow. */
 final class TraceGraph {
 
     private final Map<String, StoredKanban> byId = new HashMap<>();
@@ -43,7 +43,7 @@ final class TraceGraph {
         return children.getOrDefault(id, List.of()).stream().map(byId::get).toList();
     }
 
-    /** Returns the IDs of the trace's parents that have not been added yet. */
+    /** Returns the IDs that the trace's kanban name as parents, but that are not in this graph yet. */
     Set<String> unknownParents(String flow) {
         Set<String> unknown = new HashSet<>();
         traceOf(flow).forEach(kanban -> unknown.addAll(kanban.parents()));

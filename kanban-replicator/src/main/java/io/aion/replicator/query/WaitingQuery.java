@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
  * kanban-replicator knows neither the queues nor services.yml.
  *
  * @param count the number of kanban in the service's queues
- * @param at when they were counted, in epoch microseconds
- * @param numbers the instances whose queues were not empty
- * @param from the entries of {@code nextService} that lead to the service, each as {@code sender/key}
- * @param elsewhere the entries of the same senders that lead to other services; a kanban with such a key does not take
+ * @param at when the kanban were counted, in epoch microseconds
+ * @param numbers the numbers of the instances whose queues were not empty
+ * @param from the routes (entries of {@code nextService}) that lead to the service, each as {@code sender/key}
+ * @param elsewhere the routes of the same senders that lead to other services. A kanban with such a key does not take
  *     the {@code default} route
- * @param givenUp the ID of the last kanban that each instance moved to the dead-letter queue, since the log does not
- *     show that these left the input queue
+ * @param givenUp the ID of the last kanban that each instance moved to the dead-letter queue. The log does not show
+ *     that these kanban left the input queue
  */
 record WaitingQuery(
         String service,
@@ -77,7 +77,8 @@ record WaitingQuery(
         if (!kanban.toService().isEmpty()) {
             return kanban.toService().equals(service);
         }
-        // Skip receipts, which have no key and only list handled kanban, and kanban for other devices.
+        // Skip kanban for other devices. Also skip receipts, which have no key and only record that a kanban was
+        // handled.
         if (kanban.key().isEmpty() || !kanban.toDevice().isEmpty()) {
             return false;
         }

@@ -15,16 +15,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconstructs from the log which kanban wait for a microservice, since RabbitMQ can't show a message without
- * delivering it. Queues are FIFO, so these are the newest kanban that were sent to it and not handled. Log entries must
- * be added newest first.
+ * Reconstructs from the log which kanban wait for a microservice, because RabbitMQ can't show a message without
+ * delivering it. Queues are FIFO, so the waiting kanban are the newest ones that were sent to the microservice and not
+ * handled. Log entries must be added newest first.
  *
- * <p>RabbitMQ's count is a few seconds old, so a growing queue holds more. The search therefore continues past the
- * count by the number of recent arrivals. It keeps those extra kanban if it reaches the real head: a kanban that has
+ * <p>The query supplies RabbitMQ's count of the waiting kanban. That count is a few seconds old, so a growing queue
+ * holds more. For example, with a count of 10 and 3 recent arrivals, the search collects up to 13 kanban. It keeps the
+ * extra ones only if it finds the real head of the queue. The head is found when the search reaches a kanban that has
  * left the queue, or the start of the log.
  *
- * <p>The query supplies that count, and the time at which it was taken. A log entry's parents are the inputs from which
- * it was produced. A manual action is an operator's resending or dropping of a dead letter. Times are in microseconds.
+ * <p>A log entry's parents are the inputs from which it was produced. A manual action is an operator's resending or
+ * dropping of a dead letter. Times are in microseconds.
  */
 final class WaitingSearch {
 
@@ -42,8 +43,8 @@ final class WaitingSearch {
     /**
      * The kanban that wait for a microservice.
      *
-     * @param kanban the first of them, oldest first
-     * @param behind how many more were found in the log
+     * @param kanban the kanban at the front of the queue, oldest first
+     * @param behind how many more waiting kanban were found in the log, but are not listed
      * @param missing how many of the counted kanban were not found
      * @param headFound whether the first listed kanban is known to be the head of the queue
      * @param workMs the microservice's median processing time; null if unknown
@@ -66,11 +67,12 @@ final class WaitingSearch {
 
     private record Listing(List<StoredKanban> oldest, int behind, int arrivals) {}
 
+    /** The instance that handled a kanban, and the time at which it did so. */
     private record Handling(int number, long at) {}
 
     private final WaitingQuery query;
     private final Map<String, Handling> handled = new HashMap<>();
-    /** The instances for which the search has reached a handled kanban, so that no older one can be waiting. */
+    /** The instances whose queue head has been found. Older kanban can't be waiting for these instances. */
     private final Set<String> headReached = new HashSet<>();
 
     private final Set<String> seen = new HashSet<>();
@@ -83,7 +85,7 @@ final class WaitingSearch {
     private int justArrived;
     /** Whether a kanban was handled so recently that the count may still include it. */
     private boolean justHandled;
-    /** The result at the moment when the count was reached. */
+    /** The result at the moment when the search had found as many kanban as RabbitMQ counted. */
     private @Nullable Listing atCount;
 
     WaitingSearch(WaitingQuery query) {
@@ -96,8 +98,8 @@ final class WaitingSearch {
     }
 
     /**
-     * Processes the next older log entry. An entry of the microservice itself shows that its parents were handled. A
-     * kanban that was sent or resent to the microservice is an arrival.
+     * Processes the next older log entry. An entry that the microservice itself sent shows that the entry's parents
+     * were handled. A kanban that was sent or resent to the microservice is an arrival.
      */
     void add(StoredKanban entry) {
         if (entry.service().equals(query.service())) {
@@ -126,8 +128,8 @@ final class WaitingSearch {
             return;
         }
         if (query.givenUp().contains(idOf(entry))) {
-            // A dead-lettered kanban has left its queue, so it marks that queue's head. With several instances, the
-            // queue is unknown.
+            // A dead-lettered kanban has left its queue, so it marks that queue's head. With several instances, it is
+            // unknown which queue the kanban was in.
             if (query.numbers().size() == 1) {
                 headReached.addAll(query.numbers());
             }
@@ -138,7 +140,7 @@ final class WaitingSearch {
         }
         justArrived += entry.at() > query.at() - COUNT_AGE ? 1 : 0;
         arrivals.add(entry.at());
-        // A kanban that was handled after the count is included in it, but no longer waits.
+        // A kanban that was handled after RabbitMQ's count is part of that count, but no longer waits.
         if (handling == null) {
             list(entry);
         }
@@ -195,8 +197,9 @@ final class WaitingSearch {
                 .orElse(0L);
         int missing =
                 Math.max(0, query.count() - found.arrivals()) + found.oldest().size() - listed.size();
-        // At the head, missing kanban are acceptable if some were just handled, because the count still includes those.
-        // Before the head, the count must be met, and no recent arrival may have made it outdated.
+        // If the search reached the head, some counted kanban may be missing only because they were just handled. If it
+        // stopped before the head, it must have found all counted kanban, and no recent arrival may have made the count
+        // outdated.
         boolean headFound = atHead ? missing == 0 || justHandled : missing == 0 && justArrived == 0;
         return new WaitingKanban(
                 listed,

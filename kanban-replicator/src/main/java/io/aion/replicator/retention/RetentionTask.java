@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Periodically migrates the log of an earlier version and deletes kanban beyond the limits. It works in batches, so
- * that writers and readers are not blocked.
+ * Periodically runs a sweep, which deletes the kanban beyond the retention limits. Before that, it migrates the log of
+ * an earlier AION version. It works in batches, so that writers and readers are not blocked.
  */
 public final class RetentionTask implements AutoCloseable {
 
@@ -97,15 +97,15 @@ public final class RetentionTask implements AutoCloseable {
     public long sweep() {
         Sweep sweep = Sweep.plan(store.size(), limits, trustedNow());
         long count = remove(expired(sweep.before()), Long.MAX_VALUE);
-        // sweep.oldest() is the number of kanban beyond the count and size limits. The expired ones count towards it.
+        // The expired kanban count towards the excess over the count and size limits.
         count += remove(Selection.ALL, sweep.oldest() - count);
         removed.addAndGet(count);
         return count;
     }
 
     /**
-     * Selects the expired kanban. Soon after startup it spares those dated 1970, which a device without a clock battery
-     * logs until its time is set.
+     * Selects the expired kanban. During the first hours after startup, it excludes kanban with implausibly old dates.
+     * A device without a clock battery dates its kanban in 1970 until its time is set.
      */
     private Selection expired(long before) {
         Selection old = Selection.ALL.before(before);
@@ -128,8 +128,9 @@ public final class RetentionTask implements AutoCloseable {
     }
 
     /**
-     * Recovers the last trusted time from the log. The newest kanban may stem from a clock jump, so this prefers a
-     * kanban that is older by at least {@link Dates#DOUBT}, the period for which a jump is distrusted.
+     * Recovers the last trusted time from the log. The newest kanban may have been dated after a clock jump. This
+     * method therefore prefers a kanban that is older by at least {@link Dates#DOUBT}, the period for which a jump is
+     * distrusted.
      */
     private Optional<Instant> lastTrusted() {
         Optional<Instant> newest = newest(Selection.ALL);

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The kanban that one cleanup removes from the kanban log, to keep it within its retention limits.
+ * The plan of one sweep: the kanban to remove from the log, so that it stays within its retention limits.
  *
  * @param before the time before which all kanban are removed, in epoch microseconds
- * @param oldest the minimum number of the oldest kanban to remove
+ * @param oldest the number of kanban beyond the count and size limits. At least this many are removed, oldest first
  */
 record Sweep(long before, long oldest) {
 

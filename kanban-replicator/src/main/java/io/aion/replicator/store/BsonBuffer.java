@@ -10,12 +10,13 @@ import org.bson.RawBsonDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fast BSON writer for documents with only JSON types. It produces the same bytes as the driver's writer, which took
- * a quarter of the replicator's CPU time. Strings are converted by {@link StorableText} and map keys by
- * {@link MetadataKeys}.
+ * A fast BSON writer for documents with only JSON types. It produces the same bytes as the MongoDB driver's writer,
+ * which would take a quarter of the replicator's CPU time. Strings are converted by {@link StorableText} and map keys
+ * by {@link MetadataKeys}.
  */
 final class BsonBuffer {
     private byte[] bytes;
+    // The first four bytes are reserved for the document's length.
     private int size = Integer.BYTES;
 
     BsonBuffer(int expectedBytes) {
@@ -23,6 +24,7 @@ final class BsonBuffer {
     }
 
     void add(String name, @Nullable Object value) {
+        // An element starts with its type byte, which is known only after the value is written.
         int start = reserve(1);
         writeCString(name);
         put(start, 1, writeValue(value).getValue());
@@ -110,7 +112,6 @@ final class BsonBuffer {
         put(reserve(1), 1, 0);
     }
 
-    /** Writes an integer in little-endian order. */
     private void put(int start, int length, long bits) {
         for (int i = 0; i < length; i++) {
             bytes[start + i] = (byte) (bits >> (Byte.SIZE * i));

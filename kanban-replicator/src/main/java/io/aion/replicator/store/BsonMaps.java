@@ -11,8 +11,8 @@ import org.bson.RawBsonDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the output of {@link BsonBuffer} directly to maps. With the driver's codecs, decoding was the largest cost of
- * a trend query, which reads a field's history from many kanban.
+ * Decodes the output of {@link BsonBuffer} directly to maps. With the MongoDB driver's codecs, decoding would be the
+ * largest cost of a trend query, which reads a field's history from many kanban.
  */
 final class BsonMaps {
 
@@ -21,7 +21,8 @@ final class BsonMaps {
     /**
      * Reads one document from a little-endian heap buffer, and unescapes its {@link MetadataKeys}.
      *
-     * @param onlyHead whether to stop after {@link Fields#AT}, the last of the fields by which a kanban is found
+     * @param onlyHead whether to read only the fields that searches need. They come first, and end with
+     *     {@link Fields#AT}
      */
     static Map<String, @Nullable Object> read(ByteBuffer in, boolean onlyHead) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
@@ -56,8 +57,9 @@ final class BsonMaps {
     }
 
     /**
-     * Advances the buffer past a value that the driver has decoded, and returns the value. Only other programs write
-     * such types. To find the value's length, this encodes it alone in a document, which adds 7 bytes.
+     * Advances the buffer past a value that the driver has decoded, and returns the value. This is needed for BSON
+     * types that only other programs write. To find the value's length, the method encodes the value alone in a
+     * document, which adds 7 bytes.
      */
     private static @Nullable Object skipped(ByteBuffer in, @Nullable Object value) {
         var alone = new RawBsonDocument(new Document("", value), RawKanban.CODEC);

@@ -21,22 +21,25 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
 /**
- * The header of a bucket, which stores many kanban from at most one minute together. The header has a few index entries
- * for all of them, because indexing each kanban would cost more than storing it.
+ * The header of a bucket. A bucket stores many kanban from at most one minute together. The header has a few index
+ * entries for the whole bucket, because indexing each kanban would cost more than storing it.
  *
- * <p>Kanban (messages) are ordered by their send time. A flow is a chain of kanban, in which each is the parent of the
- * next. A machine reading is late if it was sent more than a minute after it was measured.
+ * <p>Kanban are ordered by their send time. A flow is a first kanban and all kanban derived from it. A machine reading
+ * is late if it was sent more than a minute after it was measured.
  *
- * @param id an upper bound of its kanban's times in ISO 8601, plus a unique suffix, so that IDs sort by time
- * @param from the time of its oldest kanban, in epoch microseconds
+ * @param id an upper bound of the kanban's times in ISO 8601, plus a unique suffix, so that IDs sort by time
+ * @param from the time of the oldest kanban, in epoch microseconds
+ * @param count the number of kanban
  * @param bytes the size of the header and the compressed kanban
  * @param ids a 32-bit hash of each kanban's ID
- * @param services the senders of its kanban. This list and the next three are only indexed, and not read back
- * @param flows the {@link #flowKey}s of its kanban
- * @param links the IDs of its kanban's second and later parents, which may be in other flows; null if there are none
- * @param sections the keys for finding a machine or alarms; null if release 0.1.0 or earlier wrote the header
- * @param lateFrom the earliest measurement time of its late readings, in epoch milliseconds; null if there are none
- * @param lateTo the latest such time
+ * @param services the senders of the kanban. This list and the next three serve only the indexes, and are null in a
+ *     header that was read from the database
+ * @param flows the {@link #flowKey}s of the kanban
+ * @param links the IDs of the kanban's second and later parents, which may be in other flows; null if there are none
+ * @param sections the {@link LogSection} keys, for finding a machine's readings or alarms; null if release 0.1.0 or
+ *     earlier wrote the header
+ * @param lateFrom the earliest measurement time of the late readings, in epoch milliseconds; null if there are none
+ * @param lateTo the latest measurement time of the late readings
  */
 @Document(Bucket.HEADERS)
 record Bucket(
@@ -65,7 +68,7 @@ record Bucket(
     /** The maximum time span of a bucket in microseconds. A search by time extends its range by this much. */
     static final long SPAN = Duration.ofMinutes(1).toNanos() / 1_000;
 
-    /** The minimum mean size of a group of readings. Smaller buckets would compress badly. */
+    /** The minimum average number of readings in a group of {@link #groupBySection}. Smaller buckets compress badly. */
     private static final int MIN_READINGS = 48;
 
     /** The estimated size of a header without its lists. */
@@ -90,8 +93,7 @@ record Bucket(
                 .filter(LogSection::reading)
                 .mapToInt(LogSection::number)
                 .toArray();
-        // Use a power of two, which divides the sections evenly. Below, -1 is the group of alarms, and -2 that of all
-        // other kanban.
+        // Use a power of two, which divides the sections evenly.
         int groups = Math.min(LogSection.COUNT, Integer.highestOneBit(sections.length / MIN_READINGS));
         if (groups < 2 || Arrays.stream(sections).distinct().count() < 3) {
             return List.of(List.copyOf(kanban));
@@ -99,6 +101,7 @@ record Bucket(
         return kanban.stream()
                 .collect(Collectors.groupingBy(one -> {
                     LogSection section = one.section();
+                    // Readings get a group from 0 upwards, alarms get group -1, and all other kanban group -2.
                     return section.reading() ? section.number() % groups : section.alarm() ? -1 : -2;
                 }))
                 .values();
@@ -143,8 +146,8 @@ record Bucket(
     }
 
     /**
-     * Returns the index key of a flow. AION's flow IDs are UUIDv7 and are keyed by their second. Any other ID is its
-     * own key.
+     * Returns the index key of a flow. AION's flow IDs are UUIDv7, and their key is the epoch second in which they were
+     * created. Any other ID is its own key.
      */
     static Object flowKey(String flow) {
         // A UUIDv7 starts with 48 bits of epoch milliseconds: tttttttt-tttt-7...

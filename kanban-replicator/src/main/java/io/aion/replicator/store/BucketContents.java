@@ -37,12 +37,12 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.data.mongodb.core.MongoOperations;
 
 /**
- * The collection {@code buckets}. A bucket is a group of logged kanban that are stored in one document, under the ID of
- * its header, the {@link Bucket}.
+ * The collection {@code buckets}. A bucket is a group of logged kanban that are stored in one document. The document
+ * has the same ID as the bucket's header, {@link Bucket}.
  *
- * <p>There are three formats. MongoDB compresses data itself, so there the kanban are a readable array. Compatible
- * stores such as FerretDB get the concatenated BSON documents, compressed with zlib. Buckets from release 33a86859 may
- * contain {@link WholeBatches} instead.
+ * <p>There are three formats. MongoDB compresses data itself, so it gets the kanban as a plain array. Compatible stores
+ * such as FerretDB get the concatenated BSON documents, compressed with zlib. Buckets from release 33a86859 may contain
+ * {@link WholeBatches} instead.
  */
 final class BucketContents {
 
@@ -134,8 +134,8 @@ final class BucketContents {
     }
 
     /**
-     * Returns the kanban of a bucket, oldest first. The list is empty if they are deleted or damaged, or were never
-     * written due to a crash.
+     * Returns the kanban of a bucket, oldest first. The list is empty if the bucket is deleted or damaged, or if a
+     * crash prevented it from being written.
      */
     List<RawKanban> get(String id) {
         return find(Filters.eq(id)).findAny().map(one -> read(one, null)).orElse(List.of());
@@ -148,7 +148,7 @@ final class BucketContents {
                 : find(Filters.in(Fields.ID, ids)).collect(Collectors.toMap(BucketContents::id, one -> one));
     }
 
-    /** Returns whether the store returns buckets uncompressed. */
+    /** Returns whether buckets are stored as plain arrays, so that the store returns them uncompressed. */
     boolean isReadable() {
         return storesArrays;
     }

@@ -21,12 +21,12 @@ import org.springframework.data.mongodb.core.query.Criteria;
 import org.springframework.data.mongodb.core.query.Query;
 
 /**
- * The collection {@code bucketHeaders}, which finds the {@link Bucket}s (groups of kanban that are stored together)
- * that may contain given kanban. A search with a visitor stops when the visitor returns false, and returns whether it
- * visited all buckets.
+ * The collection {@code bucketHeaders}, which is the index of the {@link Bucket}s (groups of kanban that are stored
+ * together). A method that takes a visitor stops when the visitor returns false, and returns whether it visited all
+ * buckets.
  *
  * <p>A header lists the senders, flows and sections of its bucket's kanban. A section is an index partition, such as a
- * hash of the machine's name, which lets a query skip most buckets of other machines.
+ * hash of the machine's name. It lets a query skip most buckets of other machines.
  */
 final class BucketHeaders {
 
@@ -72,7 +72,10 @@ final class BucketHeaders {
         return stream(where(SECTIONS).is(key), times, true);
     }
 
-    /** Returns the buckets with kanban that were measured before this time and sent after it. An empty key stands for all sections. */
+    /**
+     * Returns the buckets with late kanban that were measured before the given time and sent after it. An empty key
+     * stands for all sections.
+     */
     Stream<Bucket> sentLate(String key, long micros) {
         Criteria filter =
                 where(SECTIONS).is(LogSection.LATE + key).and("lateFrom").lt(micros / 1_000);
@@ -83,15 +86,19 @@ final class BucketHeaders {
         return visit(filter(selection), selection, false, visitor);
     }
 
-    /** Visits each bucket that may contain kanban of the given flows once. */
+    /** Visits the buckets that may contain kanban of the given flows. No bucket is visited twice. */
     boolean ofFlows(Collection<String> flows, Predicate<Bucket> visitor) {
         Set<String> visited = new HashSet<>();
         Predicate<Bucket> once = bucket -> !visited.add(bucket.id()) || visitor.test(bucket);
         // Query each key separately, so that the index provides the order.
+        // The argument false means oldest first.
         return keys(flows).stream().allMatch(key -> visit(where(FLOWS).is(key), Selection.ALL, false, once));
     }
 
-    /** Returns the buckets of the given flows with one query, up to a limit that only an endless flow reaches. */
+    /**
+     * Returns the buckets of the given flows with one query. Their number is limited, but only an endless flow reaches
+     * the limit.
+     */
     List<Bucket> someOfFlows(Collection<String> flows) {
         Criteria filter = oneOf(FLOWS, keys(flows));
         return ShrinkingQuery.run(MAX_PAGE, max -> read(filter, Sort.unsorted(), max));
@@ -120,7 +127,7 @@ final class BucketHeaders {
         mongo.remove(query(where(Fields.ID).is(id)), Bucket.class);
     }
 
-    /** Uses plain equality for a single value, which every database handles best. */
+    /** Matches any of the values. Uses plain equality for a single value, because every database handles that best. */
     private static Criteria oneOf(String field, Collection<?> values) {
         return values.size() == 1
                 ? where(field).is(values.iterator().next())
@@ -132,8 +139,8 @@ final class BucketHeaders {
     }
 
     /**
-     * Builds the filter. It omits a condition on several services, for which the embedded store would sort all their
-     * buckets in memory.
+     * Builds the header filter for a selection. A condition on several services is left out, because the embedded store
+     * would sort all buckets of those services in memory.
      */
     private static Criteria filter(Selection selection) {
         Criteria inRange = where("from").lt(selection.to());
@@ -159,6 +166,8 @@ final class BucketHeaders {
                 return Page.NONE;
             }
             boolean first = previous.buckets().isEmpty();
+            // The time range bounds the IDs. After the first page, the last ID read replaces the bound from which the
+            // search started.
             Criteria rest = where(Fields.ID)
                     .gt(
                             first || newestFirst
@@ -169,8 +178,8 @@ final class BucketHeaders {
                                     ? Bucket.endId(times.to())
                                     : previous.buckets().getLast().id())
                     .andOperator(filter);
-            // Pages grow fourfold, but stay well below MAX_PAGE, because a search that stops early wastes the rest of
-            // its last page.
+            // Pages grow fourfold, but only to a quarter of the maximum size, because a search that stops early wastes
+            // the rest of its last page.
             int size = Math.clamp(4L * previous.limit(), FIRST_PAGE, MAX_PAGE / 4);
             return ShrinkingQuery.run(size, max -> new Page(read(rest, order, max), max));
         };

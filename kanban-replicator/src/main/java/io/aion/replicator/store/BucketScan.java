@@ -30,7 +30,10 @@ final class BucketScan {
     private static final int MOST_AT_ONCE = 64;
 
     /**
-     * A bucket to read. No wanted kanban in it or in a following bucket is newer than {@code latest} (microseconds).
+     * A bucket to read.
+     *
+     * @param latest an upper bound for the times of the relevant kanban in this bucket and in all following ones
+     * @param late whether the bucket is read for its late kanban, instead of for the others
      */
     private record Candidate(long latest, String id, long bytes, boolean late) {}
 
@@ -57,7 +60,8 @@ final class BucketScan {
      */
     void run(List<RawKanban> inMemory, BucketHeaders headers, BucketContents contents) {
         Set<String> offered = inMemory.stream().map(RawKanban::id).collect(Collectors.toSet());
-        // A negative section number means that the kanban has no metadata. `measured` is set only if it was sent late.
+        // A negative section number means that the kanban has no metadata. The measurement time is set only for late
+        // kanban.
         offer(
                 inMemory,
                 one -> one.section().number() >= 0
@@ -107,7 +111,7 @@ final class BucketScan {
 
     /**
      * Fetches the next buckets, newest first. A deleted bucket maps to null. If the store returns buckets uncompressed,
-     * each may have 1 MB, so a batch stays at 8.
+     * each may be 1 MB large, so a batch has at most 8 buckets.
      */
     private Map<Candidate, @Nullable RawBsonDocument> nextBatch(BucketContents contents) {
         Map<Candidate, @Nullable RawBsonDocument> batch = new LinkedHashMap<>();

@@ -49,10 +49,11 @@ final class BucketSearch {
                 flows, bucket -> add(bucket, kanban -> flows.contains(kanban.flow()) && wanted.test(kanban), matches));
     }
 
-    /** Adds the kanban with the given IDs, reading the headers of the selection newest first until all are found. */
+    /** Adds the kanban with the given IDs. Reads the selected headers newest first, until all IDs are found. */
     void byId(Set<String> ids, Selection within, MatchCollector matches) {
         int[] hashes = Bucket.hashes(ids);
         if (!ids.stream().allMatch(matches::has)) {
+            // Continue if the bucket has none of the IDs, or if the collector has room and some IDs are still missing.
             headers.newestFirst(
                     within,
                     withDeadline(bucket -> !bucket.mayHaveAny(hashes)
@@ -69,7 +70,7 @@ final class BucketSearch {
                 bucket -> !bucket.mayHaveAny(hashes) || add(bucket, kanban -> ids.contains(kanban.id()), matches));
     }
 
-    /** Returns the IDs that are stored in a bucket of the given flows. */
+    /** Returns those of the given IDs that are stored in a bucket of the given flows. */
     Set<String> storedIds(Set<String> ids, Collection<String> flows) {
         int[] hashes = Bucket.hashes(ids);
         Set<String> known = new HashSet<>();
@@ -91,7 +92,10 @@ final class BucketSearch {
                 ids, bucket -> add(bucket, kanban -> kanban.links().stream().anyMatch(ids::contains), matches));
     }
 
-    /** Returns the time of the oldest kanban. Buckets may overlap, so the result can be up to a minute too late. */
+    /**
+     * Returns the time of the oldest kanban, in epoch microseconds. Buckets may overlap, so the result can be up to a
+     * minute too late.
+     */
     Optional<Long> oldestTime() {
         List<Long> first = new ArrayList<>();
         headers.oldestFirst(
@@ -99,9 +103,8 @@ final class BucketSearch {
         return first.stream().min(Long::compare);
     }
 
-    /** Adds a bucket's wanted kanban. Returns false if the collector has hit its limit, which ends the search. */
+    /** Adds a bucket's matching kanban. Returns false if the collector has hit its limit, which ends the search. */
     private boolean add(Bucket bucket, Predicate<RawKanban> wanted, MatchCollector matches) {
-        // complete() means that the collector has not had to reject a match yet.
         return matches.complete() && matches.addAll(contents.get(bucket.id()), wanted);
     }
 

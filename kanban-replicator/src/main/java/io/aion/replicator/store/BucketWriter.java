@@ -19,14 +19,15 @@ import org.jspecify.annotations.Nullable;
  * compressed content, and an indexed header ({@link Bucket}). Headers are looked up by time or by flow, the chain of
  * related kanban.
  *
- * <p>The header is created first and removed last, so a crash never leaves content that a request to erase data can't
- * find. A header that no longer matches its content is repaired by the next change that touches it.
+ * <p>Content can only be found through its header. The header is therefore created first and removed last, so that a
+ * crash never leaves content that can't be found and erased. A header that no longer matches its content is repaired by
+ * the next change that touches it.
  */
 final class BucketWriter {
 
     /**
-     * A write with fewer kanban than this, and fewer than {@link #SMALL_BYTES}, is appended to the open bucket.
-     * Otherwise a quiet device would have a bucket per kanban.
+     * A write is small if it is below both of these limits. Small writes are appended to the open bucket, because a
+     * quiet device would otherwise have one bucket per kanban.
      */
     private static final int SMALL_KANBAN = 64;
 
@@ -148,7 +149,8 @@ final class BucketWriter {
      * entirely is not read.
      *
      * @param except the IDs of the kanban to keep
-     * @param enough the count after which no further bucket is touched, because splitting one is expensive
+     * @param enough the number of removed kanban after which the method stops at the end of a bucket. Up to
+     *     {@code limit} may be removed to reach that end, because splitting a bucket is expensive
      */
     int removeOldest(Selection selection, Set<String> except, int enough, int limit) {
         int[] spared = Bucket.hashes(except);
@@ -169,9 +171,9 @@ final class BucketWriter {
     }
 
     /**
-     * Adds one page of headers to the totals, and returns the totals once they include all headers.
+     * Adds one page of headers to the totals. Returns the totals once they include all headers, and otherwise empty.
      *
-     * @param verify whether to start again if the number of headers is unexpected, as after a crash of the store
+     * @param verify whether to restart the count if the number of headers is unexpected, as after a crash of the store
      * @param buffered the number of kanban that are not in a bucket yet
      */
     Optional<LogSize> countMore(boolean verify, int buffered) {
@@ -202,7 +204,9 @@ final class BucketWriter {
         return removed.size();
     }
 
-    /** Rewrites a bucket with only the given kanban. */
+    /**
+     * Rewrites a bucket with only the remaining kanban. Does nothing if the content and its header already match them.
+     */
     private void rewrite(Bucket bucket, List<RawKanban> content, List<RawKanban> kept) {
         if (kept.size() == content.size() && kept.size() == bucket.count()) {
             return;
@@ -228,8 +232,8 @@ final class BucketWriter {
     }
 
     /**
-     * Adds a bucket to the totals (sign 1) or subtracts it (-1). {@link #countMore} counts those beyond
-     * {@link #countedUpTo}.
+     * Adds a bucket to the totals (sign 1) or subtracts it (sign -1). A bucket after {@link #countedUpTo} changes only
+     * the header count, because {@link #countMore} will add its kanban and bytes later.
      */
     private void count(Bucket bucket, int sign) {
         if (bucket.id().compareTo(countedUpTo) <= 0) {

@@ -4,16 +4,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Prefilters kanban by searching their raw BSON for any of the given strings. Never accepts a receipt, which is a log
- * entry without metadata that only records that a kanban was handled without an output.
+ * Prefilters kanban by searching their raw BSON for any of the given strings. Never accepts a receipt. A receipt is a
+ * log entry without metadata, which records that a handler finished without an output.
  */
 final class ByteSearch {
 
     private final byte[][] texts;
 
     /**
-     * The byte pairs that occur in the texts. The search advances in steps of {@code stride} bytes. That is one less
-     * than the shortest text's length, so checking one pair per stride can't miss an occurrence.
+     * Marks the byte pairs that occur in the texts. The search checks one pair every {@code stride} bytes. The stride
+     * is one less than the length of the shortest text, so every occurrence of a text includes a checked pair.
      */
     private final boolean[] pairs = new boolean[1 << 16];
 
@@ -60,6 +60,7 @@ final class ByteSearch {
         return false;
     }
 
+    /** Returns a 16-bit index for the two bytes at the offset. */
     private static int pair(byte[] bytes, int at) {
         return (char) ((bytes[at] << 8) ^ bytes[at + 1]);
     }

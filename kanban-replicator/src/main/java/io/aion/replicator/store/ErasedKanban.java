@@ -31,7 +31,9 @@ import org.springframework.data.mongodb.core.query.Query;
  */
 public final class ErasedKanban {
 
-    /** The batch size. With several hundred records, a busy store would exceed the timeout on every attempt. */
+    /**
+     * The number of records per write. With several hundred, a busy store would exceed the timeout on every attempt.
+     */
     private static final int BATCH_SIZE = 100;
 
     private static final String ERASURE = "erasure";
@@ -42,8 +44,10 @@ public final class ErasedKanban {
     /**
      * The record of one erased kanban.
      *
-     * @param waits true if it may still be in the log because its files are in use; otherwise null, for the sparse
-     *     index
+     * @param erasure the ID of the erasure
+     * @param kanban the ID of the kanban
+     * @param waits true if the kanban stays in the log because its files are in use. Otherwise null instead of false,
+     *     which keeps the record out of the sparse index
      */
     @Document("erased")
     private record Note(
@@ -62,7 +66,8 @@ public final class ErasedKanban {
     /**
      * Durably records kanban as erased.
      *
-     * @param waiting the IDs that stay in the log for now; retention skips them, because only the log names their files
+     * @param waiting the IDs of the kanban that stay in the log until their files can be deleted. Retention skips them,
+     *     because only the log knows the names of those files
      * @throws DataAccessException if the store is unreachable; the call can safely be repeated
      */
     public void remember(String erasure, Collection<Ref> refs, Set<String> waiting) {

@@ -15,11 +15,15 @@ public final class Fields {
     /** The parents other than the first, through which other flows may join. This field is indexed. */
     public static final String LINKS = "links";
 
+    /** The microservice that sent the kanban. */
     public static final String SERVICE = "service";
+    /** The instance number of the sender. */
     public static final String NUMBER = "number";
+    /** The connection key. */
     public static final String KEY = "key";
     /**
-     * The time used for ordering, ranges and retention: {@link #SENT}, or the time of reading if that is implausible.
+     * The time used for ordering, ranges and retention. It equals {@link #SENT}, unless that time is implausible. Then
+     * it is the time at which the replicator read the kanban.
      */
     public static final String AT = "at";
 
@@ -30,8 +34,9 @@ public final class Fields {
     /** When that handler returned. */
     public static final String LEFT = "left";
 
+    /** The {@code nextDeviceName} in the kanban's body, whether or not it was used for routing. */
     public static final String DEVICE = "device";
-    /** The device to which the kanban was actually routed by name. {@link #DEVICE} is whatever the sender wrote. */
+    /** The device to which the kanban was routed, if the kanban itself addressed one. */
     public static final String TO_DEVICE = "toDevice";
     /** The receiving microservice, if a user or another device addressed the kanban directly to it. */
     public static final String TO_SERVICE = "toService";
@@ -39,6 +44,7 @@ public final class Fields {
     public static final String PROCESS = "processNumber";
     public static final String DATA_PATH = "dataPath";
     public static final String FILE_LIST = "fileList";
+    /** Whether the previous microservice reported success. */
     public static final String PRIOR_SUCCESS = "priorSuccess";
     public static final String START_AT = "startAt";
     public static final String FINISH_AT = "finishAt";
@@ -50,7 +56,7 @@ public final class Fields {
     public static final String TRACEPARENT = "traceparent";
     /** Whether the body was not a kanban and is stored in the metadata. */
     public static final String FOREIGN = "foreign";
-    /** Why the body could not be stored. Only the fields from the message properties are then present. */
+    /** The reason why the body could not be stored. Such a document has only the fields from the message properties. */
     public static final String BAD = "bad";
 
     private Fields() {}

@@ -19,7 +19,7 @@ import org.bson.Document;
  * The document that is stored for an entry of the log stream. If the body can't be read or stored, the document still
  * contains the message properties and the reason.
  *
- * @param bad why the body was omitted, or empty if it is included
+ * @param bad the reason why the body was omitted, or empty if it is included
  */
 public record KanbanDocument(RawKanban raw, String bad) {
 
@@ -32,8 +32,8 @@ public record KanbanDocument(RawKanban raw, String bad) {
     private static final int TRAIL_BYTES = 280;
 
     /**
-     * Converts a stream entry to documents. A kanban yields one document, and a progress report none. A receipt, which
-     * lists kanban that were handled without output, yields one for each of them.
+     * Converts a stream entry to documents. A kanban yields one document, and a progress report none. A receipt lists
+     * kanban that were handled without an output, and yields one document for each of them.
      *
      * @param now the current time in epoch microseconds
      */
@@ -92,7 +92,7 @@ public record KanbanDocument(RawKanban raw, String bad) {
         } catch (BadKanban e) {
             return bad(entry, now, e.reason());
         } catch (RuntimeException e) {
-            // A bug in AION must not block the stream either.
+            // A bug in AION must not block the stream, so treat it like an unreadable body.
             return bad(entry, now, "can't be read: " + e);
         }
     }

@@ -28,8 +28,8 @@ import org.springframework.dao.DataAccessResourceFailureException;
  * <p>A bucket holds the kanban of at most one minute. It consists of an indexed header and the compressed contents. A
  * flow is all kanban that derive from one first kanban.
  *
- * <p>Every search reads the memory first, so that it can't miss a kanban that is flushed concurrently. Methods throw
- * {@link DataAccessException} while the database is unreachable.
+ * <p>Every search reads the memory buffer before the buckets, so that it can't miss a kanban that is flushed
+ * concurrently. Methods throw {@link DataAccessException} while the database is unreachable.
  */
 public final class KanbanStore implements AutoCloseable {
 
@@ -168,7 +168,10 @@ public final class KanbanStore implements AutoCloseable {
         return page.result();
     }
 
-    /** Passes the kanban that were sent or measured before the selection's end to a scan, without holding the lock. */
+    /**
+     * Passes kanban to a scan, without holding the lock. It includes those that were sent or measured before the end of
+     * the time range.
+     */
     public void scan(Selection times, LogScan scan) {
         new BucketScan(times, scan).run(inMemory(), headers, contents);
     }
@@ -191,8 +194,8 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     /**
-     * Returns the kanban with the given IDs, in no particular order. An old or unknown ID requires reading the headers
-     * of all buckets in {@code likely}.
+     * Returns the kanban with the given IDs, in no particular order. For an old or unknown ID, the search reads all
+     * bucket headers that match {@code likely}.
      */
     public KanbanResult byId(Collection<String> ids, Selection likely) {
         Set<String> wanted = Set.copyOf(ids);
@@ -231,6 +234,7 @@ public final class KanbanStore implements AutoCloseable {
      * the lock after each page.
      */
     public LogSize size() {
+        // Only the first page verifies (true) that the totals still match the number of headers.
         Optional<LogSize> total =
                 afterMigration(() -> writer.countMore(true, inMemory().size()));
         while (total.isEmpty()) {
@@ -256,8 +260,8 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     /**
-     * Removes the oldest matching kanban, except those that an erasure of personal data keeps in the log until their
-     * files can be deleted.
+     * Removes the oldest matching kanban. Skips those that wait for an erasure of personal data, because they must stay
+     * in the log until their files can be deleted.
      *
      * @return the number removed, which is below the limit if no more kanban match
      */
@@ -266,8 +270,8 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     /**
-     * Removes the oldest matching kanban, up to a limit. Stops at a bucket boundary once {@code enough} have been
-     * removed, because splitting a bucket is expensive.
+     * Removes the oldest matching kanban, at most {@code limit}. Stops at the end of a bucket once {@code enough}
+     * kanban have been removed, because splitting a bucket is expensive.
      */
     public long removeOldest(Selection selection, int enough, int limit) {
         return afterMigration(() -> {
@@ -309,8 +313,8 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     /**
-     * Runs a task under the lock. The wait is bounded, because while the database is unreachable each holder keeps the
-     * lock until its own timeout.
+     * Runs a task under the lock. The wait for the lock is limited, because while the database is unreachable, each
+     * task holds the lock until its own timeout.
      */
     private <T> T locked(Supplier<T> work) {
         try {

@@ -6,8 +6,8 @@ import java.util.List;
 public interface LogScan {
 
     /**
-     * Returns the keys of the index partitions ({@link LogSection}) to read, or an empty list for all. Kanban that were
-     * measured within the time range but sent after it are read only from the first of these partitions.
+     * Returns the keys of the index partitions ({@link LogSection}) to read, or an empty list for all. Late kanban are
+     * read only from the first partition in the list. They were measured within the time range, but sent after it.
      */
     List<String> sections();
 
@@ -18,7 +18,8 @@ public interface LogScan {
     boolean wants(String service);
 
     /**
-     * Returns whether the scan should continue. It has received all kanban after the given time (epoch milliseconds).
+     * Returns whether the scan should continue. The scan has already received all kanban that are newer than the given
+     * time (epoch milliseconds).
      */
     boolean continuesAt(long time);
 

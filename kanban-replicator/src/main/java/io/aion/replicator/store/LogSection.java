@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number the section, from the hash of the machine's name; -1 for a kanban without metadata
  * @param reading whether the kanban names a machine and is not about an alarm
+ * @param alarm whether the kanban is about an alarm
  * @param measured the measurement time in epoch milliseconds if the kanban was sent late, and otherwise null
  */
 public record LogSection(
@@ -22,17 +23,18 @@ public record LogSection(
         @Nullable Long measured) {
 
     /**
-     * The delay in milliseconds between measuring and sending above which a kanban is late. The log is in send order,
-     * so a search by measurement time needs extra keys to find late kanban.
+     * A kanban is late if it was sent more than this long after it was measured. The log is in send order, so a search
+     * by measurement time needs extra keys to find late kanban.
      */
     public static final long MARGIN = 60_000;
 
     /** The key of all kanban about alarms. */
     public static final String ALARMS = "alarms";
 
-    /** The number of sections. More would compress much worse. */
+    /** The number of sections. With more, the buckets would be smaller and compress much worse. */
     static final int COUNT = 8;
 
+    /** The key of all late kanban, and the prefix of the key for the late kanban of one section. */
     static final String LATE = "late";
     static final LogSection NONE = new LogSection(-1, false, false, null);
 
@@ -60,8 +62,8 @@ public record LogSection(
     }
 
     /**
-     * Returns the index keys, such as {@code 3}, plus {@code alarms} for an alarm, and {@code late} and {@code late3}
-     * if sent late.
+     * Returns the index keys. For section 3, the key is {@code 3}. An alarm also has {@code alarms}, and a late kanban
+     * also has {@code late} and {@code late3}.
      */
     Stream<String> keys() {
         return Stream.concat(

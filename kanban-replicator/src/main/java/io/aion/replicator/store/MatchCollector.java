@@ -23,6 +23,7 @@ final class MatchCollector {
     private boolean add(StoredKanban next) {
         if (complete && !kanban.containsKey(next.id())) {
             bytes += next.storedSize();
+            // The first kanban is accepted even if it exceeds the size limit.
             complete = kanban.size() < limit && (bytes <= maxBytes || kanban.isEmpty());
             if (complete) {
                 kanban.put(next.id(), next);

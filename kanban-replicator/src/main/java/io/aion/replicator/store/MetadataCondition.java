@@ -25,8 +25,8 @@ public record MetadataCondition(String path, List<@Nullable Object> values) {
         String name = names.getFirst();
         List<String> rest = names.subList(1, names.size());
         if (value instanceof List<?> list) {
-            // The name may be an index into the list, or a field of its elements. list.size() stands for "not an
-            // index".
+            // The name may be an index into the list, or a field of its elements. If the name is not a number, use an
+            // index that is out of range.
             int index = name.matches("0|[1-9]\\d{0,8}") ? Integer.parseInt(name) : list.size();
             return (index < list.size() && matches(list.get(index), rest))
                     || list.stream().anyMatch(element -> element instanceof Document && matches(element, names));

@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects one page of the newest kanban from several sources, up to a maximum count and total size. Older kanban are
- * evicted immediately, which bounds memory use.
+ * Collects one page of the newest kanban from several sources, up to a maximum count and total size. When the page is
+ * over a limit, its oldest kanban are evicted immediately, which bounds memory use.
  */
 final class PageCollector {
 
@@ -15,7 +15,7 @@ final class PageCollector {
     private final TreeMap<PageCursor, StoredKanban> page = new TreeMap<>();
     private long bytes;
 
-    /** The position before which kanban have been evicted, or {@code null} if none have. */
+    /** The position of the oldest kanban that remained after an eviction; {@code null} if nothing has been evicted. */
     private @Nullable PageCursor floor;
 
     PageCollector(int limit, long maxBytes) {
@@ -23,7 +23,10 @@ final class PageCollector {
         this.maxBytes = maxBytes;
     }
 
-    /** Adds the matching kanban before the cursor. Passing them oldest first minimizes decoding. */
+    /**
+     * Adds the matching kanban that are older than the cursor. A batch that is sorted oldest first needs the least
+     * decoding.
+     */
     void addAll(List<RawKanban> batch, Selection selection, PageCursor before) {
         for (RawKanban kanban : batch.reversed()) {
             if (wants(kanban.at()) && kanban.cursor().compareTo(before) < 0 && selection.matches(kanban)) {

@@ -3,10 +3,11 @@ package io.aion.replicator.store;
 import java.util.Comparator;
 
 /**
- * A position in the log, which is ordered by time and then by ID. A page contains the kanban before the position. The
- * ID is needed because kanban can share a timestamp, for example when a device's clock has not been set.
+ * A position in the log, which is ordered by time and then by ID. A page lists kanban that are older than its cursor,
+ * newest first. The ID is needed because several kanban can share a timestamp, for example when a device's clock has
+ * not been set.
  *
- * @param at a timestamp, as defined by {@link Fields#AT}
+ * @param at a timestamp in epoch microseconds, as defined by {@link Fields#AT}
  */
 public record PageCursor(long at, String id) implements Comparable<PageCursor> {
 
@@ -16,7 +17,7 @@ public record PageCursor(long at, String id) implements Comparable<PageCursor> {
     private static final Comparator<PageCursor> ORDER =
             Comparator.comparingLong(PageCursor::at).thenComparing(PageCursor::id);
 
-    /** Returns the cursor for the page that follows this kanban. */
+    /** Returns the cursor for the page that continues with the next older kanban. */
     public static PageCursor of(StoredKanban kanban) {
         return new PageCursor(kanban.at(), kanban.id());
     }

@@ -13,7 +13,7 @@ import java.util.function.Function;
  */
 final class PendingKanban {
 
-    /** The buffer's capacity. Four buckets share one database commit. */
+    /** The maximum number of buffered kanban. A full buffer fills four buckets, which share one database commit. */
     private static final int CAPACITY = 4 * Bucket.MAX_KANBAN;
 
     private final Map<String, RawKanban> byId = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class PendingKanban {
     /**
      * Drops buffered kanban that are already stored. This requires a query, so it is deferred until a search.
      *
-     * @param stored returns the IDs of the given kanban that are already in a bucket
+     * @param stored a function that takes kanban, and returns the IDs of those that are already in a bucket
      */
     void dropDuplicates(Function<List<RawKanban>, Set<String>> stored) {
         byId.keySet().removeAll(stored.apply(unchecked));

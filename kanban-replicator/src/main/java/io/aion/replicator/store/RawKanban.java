@@ -33,6 +33,7 @@ record RawKanban(
 
     /** Extracts the search fields. Parsing stops at {@link Fields#AT}, because the other search fields precede it. */
     static RawKanban of(RawBsonDocument bson) {
+        // The argument true reads only the search fields.
         var head = BsonMaps.read(bson.getByteBuffer().asNIO(), true);
         String id = StoredKanban.text(head, Fields.ID);
         String flow = StoredKanban.text(head, Fields.FLOW);

@@ -12,8 +12,9 @@ import org.bson.Document;
  * @param services the microservices, or empty for any
  * @param from the lower bound of {@link Fields#AT}, inclusive
  * @param to the upper bound of {@link Fields#AT}, exclusive
- * @param receipts whether to include entries without a connection key (the label by which an output is routed). An
- *     example is a receipt, which only records that a handler finished without an output
+ * @param receipts whether to include entries that have no connection key (routing key). An example is a receipt, which
+ *     only records that a handler finished without an output
+ * @param metadata the conditions on the metadata
  */
 public record Selection(
         String flow, Set<String> services, long from, long to, boolean receipts, List<MetadataCondition> metadata) {
@@ -26,7 +27,7 @@ public record Selection(
         return new Selection(id, services, from, to, receipts, metadata);
     }
 
-    /** Restricts the selection to kanban finished by the given microservices. */
+    /** Restricts the selection to kanban that the given microservices sent. */
     public Selection ofServices(Set<String> names) {
         return new Selection(flow, Set.copyOf(names), from, to, receipts, metadata);
     }
@@ -41,7 +42,7 @@ public record Selection(
         return new Selection(flow, services, from, Math.min(to, micros), receipts, metadata);
     }
 
-    /** Restricts the selection to kanban that have a connection key. */
+    /** Excludes receipts, and any other entry that has no connection key. */
     public Selection withoutReceipts() {
         return new Selection(flow, services, from, to, false, metadata);
     }
@@ -58,7 +59,8 @@ public record Selection(
     }
 
     /**
-     * Returns whether the header of a bucket (kanban that are stored together) alone proves that all its kanban match.
+     * Returns whether all kanban in a bucket (a group that is stored together) certainly match. Only the bucket's
+     * header is checked.
      */
     boolean covers(Bucket bucket) {
         // The first test ensures that the time range is the only condition.

@@ -7,12 +7,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A kanban read from the log. Times are in epoch microseconds. Missing values are 0 or empty.
  *
+ * @param service the microservice that sent the kanban
+ * @param number the instance number of the sender
+ * @param key the connection key
  * @param at the timestamp that orders the log; see {@link Fields#AT}
- * @param entered when the handler that produced it started; {@code left} is when that handler finished it
+ * @param entered when the handler that produced the kanban started
+ * @param left when that handler returned
  * @param toDevice the remote device that the kanban itself addressed, or empty if it was routed by {@code services.yml}
  * @param toService the microservice that it was sent to directly, or empty if it was routed by {@code services.yml}
+ * @param size the size of the body in bytes
  * @param foreign whether the body was not a kanban, and is stored in the metadata
- * @param bad why the body was not stored, or empty if it was
+ * @param bad the reason why the body was not stored, or empty if it was
  */
 public record StoredKanban(
         String id,

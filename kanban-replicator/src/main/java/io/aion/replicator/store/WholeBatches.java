@@ -18,8 +18,8 @@ import org.bson.BsonValue;
  * Reads a legacy format of a {@link Bucket} (many kanban stored together), which only release 33a86859 wrote.
  *
  * <p>A microservice with a high rate logs many kanban in one RabbitMQ message, here called a batch. A batch holds
- * either copies of outputs, or a list of the kanban that were handled without an output. That release stored each batch
- * whole and gzipped, instead of splitting it into kanban.
+ * either copies of outputs, or a list of the kanban that were handled without an output. The legacy format stores each
+ * batch whole and gzipped, instead of splitting it into kanban.
  */
 final class WholeBatches {
 

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The tracing span of a kanban that a microservice has sent. It covers the handler that produced the kanban, and is a
- * child of the span of that handler's input (the parent kanban). The gap between the two spans is the time in transit.
- * A kanban without a parent has a span of zero length.
+ * The tracing span of a kanban that a microservice has sent. It covers the run of the handler that produced the kanban.
+ * Its parent span belongs to that handler's input, the parent kanban. The gap between the two spans is the time in
+ * transit. A kanban without a parent has a span of zero length.
  *
  * @param context the trace and span IDs
  * @param trail the kanban's IDs and timestamps
@@ -26,7 +26,7 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
 
     /**
      * Converts a log entry to spans without decoding a kanban's body. A kanban yields one span, and a progress report
-     * none. A receipt, which lists kanban that were handled without output, yields one span for each.
+     * none. A receipt lists kanban that were handled without an output, and yields one span for each of them.
      */
     static List<KanbanSpan> of(LogEntry entry) {
         if (Names.isProgress(entry.routingKey())) {

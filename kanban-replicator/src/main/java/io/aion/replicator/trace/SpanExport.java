@@ -141,6 +141,7 @@ public final class SpanExport implements SpanSink {
             } catch (IOException e) {
                 reason = e.toString();
             }
+            // The backoff doubles with each attempt, and ends early at shutdown.
             boolean ending =
                     closing.await(FIRST_PAUSE.multipliedBy(1L << (attempt - 1)).toMillis(), TimeUnit.MILLISECONDS);
             if (ending) {

@@ -1,4 +1,4 @@
-/** Exports finished kanban as OpenTelemetry spans if a collector is configured. */
+/** Exports the logged kanban as OpenTelemetry spans if a collector is configured. */
 @NullMarked
 package io.aion.replicator.trace;
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects one page of alarm events from the kanban log. They are the outputs of alarm rules, the built-in
+ * Collects one page of alarm events from the kanban log. The events are the outputs of alarm rules, the built-in
  * microservices that raise and clear alarms. The scan runs backwards in time, from {@code to} (exclusive) towards
  * {@code from}. Times are milliseconds since the epoch.
  */
@@ -31,8 +31,9 @@ final class AlarmScan implements LogScan {
     /**
      * One output of an alarm rule.
      *
+     * @param sent when the rule sent the kanban
      * @param at when the alarm changed
-     * @param measured when the reading was measured if it comes from a machine's history, and otherwise 0
+     * @param measured when the reading was measured, if the reading comes from a machine's history; otherwise 0
      * @param fields the values of the requested metadata fields, by path
      */
     record LoggedAlarm(String id, String rule, long sent, long at, long measured, Map<String, Object> fields) {}
@@ -71,8 +72,8 @@ final class AlarmScan implements LogScan {
 
     @Override
     public boolean continuesAt(long time) {
-        // All kanban after `time` have been seen. End the page there if it is full or has taken too long. It must cover
-        // at least a millisecond, or the next page would start at the same place.
+        // All kanban newer than this time have been received. End the page here if it is full or has taken too long. A
+        // page must cover at least a millisecond, or the next page would start at the same place.
         if (time + 1 < to && (budget.isSliceOver() || events.size() >= MAX_EVENTS)) {
             reached = Math.max(reached, time + 1);
         }

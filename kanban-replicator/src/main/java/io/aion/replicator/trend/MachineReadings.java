@@ -19,6 +19,7 @@ final class MachineReadings {
     /** A text that every matching kanban contains, so that a scan need not decode the others. May be empty. */
     final String searchText;
 
+    /** The machine of the first accepted reading; empty until then. */
     private String machine = "";
 
     /**
@@ -31,7 +32,7 @@ final class MachineReadings {
         this.service = service;
         this.by = by;
         this.thing = thing;
-        // Numbers and booleans are not stored as text, so a text search can't find them. Of a name such as
+        // Numbers and booleans are not stored as text, so a text search can't find them. For a name such as
         // connector/press1, search only for the machine's own part, press1.
         searchText = thing.matches("[-0-9.]*|true|false") ? "" : MachineId.unit(thing);
     }
@@ -44,6 +45,7 @@ final class MachineReadings {
         return by.equals(Limits.MACHINE) && !thing.isEmpty() ? List.of(LogSection.keyOf(thing)) : List.of();
     }
 
+    /** Returns whether the kanban is a reading of the selected machine. The first match selects the machine. */
     boolean accepts(StoredKanban kanban) {
         if (kanban.metadata().size() <= (kanban.key().equals("online") ? 1 : 0)) {
             // An empty kanban, or a bare "online" notice, would look like a full reading without any tags.
@@ -58,8 +60,8 @@ final class MachineReadings {
     }
 
     /**
-     * Returns whether an alarm concerns this machine. An alarm that names no machine matches, because a rule that is
-     * fed by a single machine omits the name.
+     * Returns whether an alarm concerns this machine. An alarm that names no machine always matches, because an alarm
+     * rule omits the name if all its readings come from one machine.
      */
     boolean isSubjectOf(StoredKanban alarm) {
         String named = TagValues.groupName(alarm.metadata(), by, "");

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the newest value of each tag (a measured field) of one machine. A full reading contains all tags. A partial
- * reading contains only the changed ones, and so confirms the others.
+ * reading contains only the changed ones, which confirms that the others still have their values.
  */
 final class TagScan implements LogScan {
 
-    /** Equals the maximum size of a tag list. */
+    /** The maximum number of tags to collect, which equals the maximum size of a tag list. */
     private static final int MAX_TAGS = 5_000;
 
     private static final int MAX_TEXT = 200;
@@ -61,8 +61,8 @@ final class TagScan implements LogScan {
     }
 
     /**
-     * Continues back to the newest full reading. Without partial readings it goes a little further, because a source
-     * other than a machine may spread its fields over several kanban.
+     * Continues back to the newest full reading. If there are no partial readings, the scan goes one minute further
+     * back, because a source that is not a machine may spread its fields over several kanban.
      */
     @Override
     public boolean continuesAt(long time) {
@@ -87,11 +87,16 @@ final class TagScan implements LogScan {
             add(field.toString(), value, at, offline ? "offline" : faulty ? "uncertain" : "good");
         };
         metadata.forEach(addTag);
+        // "machine.minor" holds the values that changed by less than their deadband.
         if (TagValues.at(metadata, "machine.minor") instanceof Map<?, ?> withinDeadband) {
             withinDeadband.forEach(addTag);
         }
     }
 
+    /**
+     * Stores a value unless a newer one is known. A nested object becomes one tag per member, such as
+     * {@code motor.speed}.
+     */
     private void add(String field, @Nullable Object value, long at, String quality) {
         TagValue known = tags.get(field);
         if (!TagValues.isTag(field) || (known == null ? tags.size() >= MAX_TAGS : known.at() >= at)) {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The history of one tag of one machine. Times are in epoch milliseconds.
  *
  * @param step the interval that each point covers, or 0 if each point is a single reading
- * @param held whether the source reports by exception, so that a value holds until the next one
- * @param reached the start of the range that was read. It is later than {@code from} if the query hit its limit; pass
+ * @param held whether the source sends only changes, so that a value stays valid until the next one
+ * @param reached the start of the range that was read. It is later than {@code from} if the query hit its limit. Pass
  *     it as {@code to} to get the rest
  * @param oldest the time of the oldest kanban in the log
  */
@@ -26,7 +26,7 @@ record Trend(
     /**
      * The readings of one step.
      *
-     * @param gap whether values are missing before it
+     * @param gap whether values are missing before this point
      * @param count the number of readings
      * @param state the value of a text or boolean tag, if the request has a {@code step}
      */
@@ -42,7 +42,7 @@ record Trend(
     /**
      * A state change of one of the tag's alarms.
      *
-     * @param state {@code raised}, {@code seen} or {@code cleared}
+     * @param state {@code raised}, {@code seen} (acknowledged) or {@code cleared}
      */
     record Event(long at, String state) {}
 }

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Serves trends (the history of a machine's values), alarms and latest values from the kanban log. Only one query runs
- * at a time, for at most 4 s, so that queries don't slow down the pipeline's rules.
+ * at a time, for at most 4 s, so that queries don't slow down the processing of kanban.
  */
 @RestController
 public final class TrendController {
@@ -40,12 +40,15 @@ public final class TrendController {
     /**
      * Returns the logged values of one field of one machine.
      *
-     * @param thing the value of the field {@code by}; defaults to the machine that sent last
+     * @param by the metadata field that tells machines apart
+     * @param thing the value of the field named by {@code by}, such as a machine's name; defaults to the machine that
+     *     sent last
      * @param from the start in epoch milliseconds; defaults to 30 minutes before {@code to}
      * @param to the end in epoch milliseconds; defaults to now, which is also the maximum
      * @param hold for how many milliseconds a source that sends only changes may be silent
      * @param rules the comma-separated alarm rules whose events to include
-     * @param exact whether to return each of the newest 5,000 or so readings, instead of at most 2,000 points for all
+     * @param exact whether to return the newest readings (about 5,000) individually, instead of aggregating all
+     *     readings into at most 2,000 points
      * @param step the milliseconds per point, for a caller that pages through a trend. Each request then returns after
      *     about half a second, and reports texts and booleans as states
      */
@@ -73,6 +76,7 @@ public final class TrendController {
         var query = new TrendScan.TrendQuery(
                 field, start, end, hold, StringUtils.commaDelimitedListToSet(rules), exact, bounded);
         Selection selection = rules.isEmpty() ? Selection.ALL.ofServices(Set.of(service)) : Selection.ALL;
+        // Scan somewhat beyond the end, because a reading is sent after it is measured.
         return run(
                         selection,
                         end + LogSection.MARGIN,
@@ -106,7 +110,9 @@ public final class TrendController {
     /**
      * Returns the newest logged value of each tag of one machine.
      *
-     * @param thing the value of the field named by {@code by}; defaults to the machine that sent last
+     * @param by the metadata field that tells machines apart
+     * @param thing the value of the field named by {@code by}, such as a machine's name; defaults to the machine that
+     *     sent last
      * @param to the time of the machine's last reading in epoch milliseconds, if known
      */
     @GetMapping("/api/kanban/tags")

@@ -42,8 +42,9 @@ final class TrendLine {
     private TrendLine() {}
 
     /**
-     * Converts samples to points. A reading without a number causes a gap. So does a pause longer than {@code hold}, or
-     * than three times the median pause if {@code hold} is 0.
+     * Converts samples to points. A reading without a number causes a gap in the line. A long pause between readings
+     * also causes a gap. A pause is long if it exceeds {@code hold}, or three times the median pause if {@code hold} is
+     * 0, but never below {@link #MIN_GAP}.
      *
      * @param samples the readings, oldest first and all before {@code to}
      * @param hold how long a source that sends only changes may be silent; 0 for other sources
@@ -97,7 +98,8 @@ final class TrendLine {
                         group.getLast());
                 group.stream().filter(wanted::contains).forEach(kept::add);
             } else if (group.size() > 1 && !steps.containsKey(number + 1)) {
-                // The next step is empty. Keep the last value, because it holds there and the mean does not.
+                // The next step has no points, so the last value stays valid there. Keep that value as a separate
+                // point, because the mean would differ from it.
                 kept.addAll(List.of(merged(group.subList(0, group.size() - 1)), group.getLast()));
             } else {
                 kept.add(merged(group));

@@ -24,8 +24,8 @@ import org.springframework.util.StringUtils;
  * milliseconds.
  *
  * <p>Each reading becomes a sample, and {@link #result} turns the samples into the points of a chart. Some sources send
- * only changes ("by exception"). A reading of theirs that omits the tag gives an {@code unchanged} sample, so the scan
- * continues past the start of the range to find the value.
+ * only changes ("by exception"). If such a reading omits the tag, its sample is marked as unchanged. The scan may then
+ * continue past the start of the range to find the value.
  *
  * <p>A caller may fetch a long range in pages, newest first. Each page is one scan, which ends after a short run time,
  * its time slice.
@@ -46,29 +46,32 @@ final class TrendScan implements LogScan {
     private static final int MAX_STATE = 200;
 
     /**
-     * The number of readings before {@link #reached} from which the usual interval is estimated, to detect a gap at the
-     * start of a page.
+     * The number of extra samples to read from before {@link #reached}. They show the usual interval between readings,
+     * which is needed to detect a gap at the start of a page.
      */
     private static final int LEAD_SAMPLES = 4;
 
     /**
-     * The query parameters; see {@link TrendController#trend}. {@code hold} is how long a source that sends only
-     * changes may be silent. {@code rules} names the alarm rules whose events to include. {@code exact} turns
-     * downsampling off. A positive {@code step} (milliseconds per point) means that the caller fetches the trend in
-     * pages.
+     * The query parameters; see {@link TrendController#trend}.
+     *
+     * @param hold how long a source that sends only changes may be silent
+     * @param rules the alarm rules whose events to include
+     * @param exact whether downsampling is off
+     * @param step the milliseconds per point; positive only if the caller fetches the trend in pages
      */
     record TrendQuery(String field, long from, long to, long hold, Set<String> rules, boolean exact, long step) {}
 
     private final MachineReadings readings;
     private final TrendQuery query;
     private final ScanBudget budget;
+    /** The metadata paths at which a reading may contain the tag's value. */
     private final List<String> paths;
-    /** The tag itself or, if the field selects one bit, the word that contains that bit. */
+    /** The tag itself or, if the queried field selects one bit, the tag of the word that contains that bit. */
     private final String word;
 
     private final List<TrendLine.Sample> samples = new ArrayList<>();
     private final List<Trend.Event> events = new ArrayList<>();
-    /** Whether the source sends only changes, so that a value holds until the next one. */
+    /** Whether the source sends only changes, so that a value stays valid until the next one. */
     private boolean held;
     /** Whether the value that was in effect at {@link #reached} has been found. */
     private boolean hasFirstValue;
@@ -120,8 +123,8 @@ final class TrendScan implements LogScan {
             return false;
         }
         int limit = query.exact() ? MAX_EXACT : MAX_SAMPLES;
-        // End a page when its time slice is over, but only once it covers more than the margin that the next page reads
-        // again.
+        // End a page when its time slice is over. The next page reads the last minute again, so a page must cover more
+        // than a minute to make progress.
         if (!truncated && query.step() > 0 && budget.isSliceOver() && time < query.to() - LogSection.MARGIN) {
             truncated = true;
             keepFrom(time + 1, limit);
@@ -129,7 +132,7 @@ final class TrendScan implements LogScan {
             // Trimming sorts all samples, so it waits until enough new ones have arrived.
             keepFrom(reached, limit);
         }
-        // A value that was sent before the trend begins may still hold.
+        // A value that was sent before the range begins may still be valid within it.
         boolean needsValue = reached - time < query.hold()
                 || (!samples.isEmpty() && samples.getLast().unchanged());
         boolean needsInterval = query.hold() == 0
@@ -140,9 +143,9 @@ final class TrendScan implements LogScan {
     }
 
     /**
-     * Moves {@link #reached} forward to {@code time}, or further if more than {@code limit} samples would remain. Of
-     * the earlier samples, keeps only those that determine the first point. Sorts first, because delayed readings
-     * arrive in any order.
+     * Moves {@link #reached} forward to {@code time}, or further if more than {@code limit} samples would remain.
+     * Earlier samples are dropped, except for those that determine the first point. The method sorts the samples first,
+     * because delayed readings arrive in any order.
      */
     private void keepFrom(long time, int limit) {
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at).reversed());
@@ -185,6 +188,7 @@ final class TrendScan implements LogScan {
             double value = switch (found) {
                 case Number number -> number.doubleValue();
                 case Boolean on -> on ? 1 : 0;
+                // A text state is drawn at 0. NaN marks a reading without a usable value.
                 case null, default -> state == null ? Double.NaN : 0;
             };
             samples.add(new TrendLine.Sample(at, value, unchanged, state));
@@ -197,7 +201,8 @@ final class TrendScan implements LogScan {
 
     /**
      * Adds an event if the kanban raises, clears or acknowledges ("seen") an alarm of this tag. Acknowledgements are
-     * taken from the operator's kanban to the rule, because rules of earlier releases did not always log them.
+     * read from the kanban that the operator sent to the rule, because rules of earlier releases did not always log
+     * them.
      */
     private void addEvent(StoredKanban kanban) {
         Map<String, @Nullable Object> metadata = kanban.metadata();
@@ -225,6 +230,7 @@ final class TrendScan implements LogScan {
         events.sort(Comparator.comparingLong(Trend.Event::at));
         List<Trend.Point> all = TrendLine.toPoints(samples, reached, query.to(), query.hold(), query.step() > 0);
         long autoStep = all.size() <= MAX_POINTS ? 0 : Math.ceilDiv(query.to() - reached, MAX_POINTS / 2);
+        // An exact query is not downsampled. Otherwise a requested step takes precedence over the automatic one.
         long step = query.exact() ? 0 : query.step() > 0 ? query.step() : autoStep;
         List<Trend.Point> points = step == 0 ? all : TrendLine.downsampled(all, step);
         return new Trend(query.from(), query.to(), step, points, held, reached, oldest, now, events);
