@@ -48,6 +48,7 @@ class HealthConfiguration {
     @Bean
     MeterSource troubleMeters(HealthWatch watch, AionProperties aion, MeterRegistry registry) {
         return new TroubleMeters(
+                // The argument false skips reading the dead-letter queues.
                 () -> watch.current(false).troubles(),
                 Duration.ofSeconds(30),
                 registry,
@@ -55,8 +56,8 @@ class HealthConfiguration {
     }
 
     /**
-     * Reports ongoing health alerts as the status TROUBLE. Alerts about past events leave the status UP. All health
-     * groups except {@code pipeline} ignore TROUBLE.
+     * Reports the status TROUBLE while a health alert is ongoing. Alerts about past events leave the status UP. Only
+     * the health group {@code pipeline} takes TROUBLE into account.
      */
     @Bean
     HealthIndicator troublesHealthIndicator(HealthWatch watch) {

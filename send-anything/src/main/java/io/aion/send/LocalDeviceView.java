@@ -29,6 +29,7 @@ record LocalDeviceView(ServicesView view, String fallbackName) {
      * @param trusted the devices that may send
      * @param plainText whether unauthenticated senders may send to all microservices
      * @param worker whether a master manages this device
+     * @param delay postpones the refusal of kanban for unknown microservices
      */
     Optional<LocalDevice> local(TrustedDevices trusted, boolean plainText, boolean worker, RefusalDelay delay) {
         if (!view.isLoaded()) {

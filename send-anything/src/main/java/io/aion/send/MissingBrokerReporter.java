@@ -17,8 +17,8 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 
 /**
- * Writes a Kubernetes Event when the service broker is down, because the broker cannot report that itself. Active only
- * in a pod.
+ * Writes a Kubernetes Event when the service broker is down, because the service broker cannot report that itself.
+ * Active only in a pod.
  */
 @ConditionalOnResource(resources = "file:" + EventWriter.ACCOUNT_FOLDER + "/token")
 final class MissingBrokerReporter implements AutoCloseable {
@@ -44,6 +44,7 @@ final class MissingBrokerReporter implements AutoCloseable {
 
     private void check() {
         try {
+            // The argument false skips reading the dead-letter queues.
             WorkerHealth current = health.current(false);
             List<DeviceTrouble> missing = current.troubles().stream()
                     .filter(alert -> alert.isSilenceOf("service-broker"))

@@ -100,7 +100,8 @@ public class SendAnythingConfiguration {
     }
 
     /**
-     * This bean and the next two have no destroy method, because {@link SendAnythingLifecycle} closes them in order.
+     * Creates the senders. This bean and the next two have no destroy method, because {@link SendAnythingLifecycle}
+     * closes them in order.
      */
     @Bean(destroyMethod = "")
     DeviceSenders senders(
@@ -186,7 +187,7 @@ public class SendAnythingConfiguration {
 
     /**
      * Contributes to readiness, but not to liveness. An unreachable device or an unavailable port does not make the
-     * service unready. The details explain why kanban for a device are waiting.
+     * service unready. The health details explain why kanban for a device are waiting.
      */
     @Bean
     HealthIndicator sendAnythingHealthIndicator(

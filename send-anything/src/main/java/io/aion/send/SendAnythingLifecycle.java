@@ -25,7 +25,10 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
 
     private static final Logger LOG = LoggerFactory.getLogger(SendAnythingLifecycle.class);
 
-    /** A small device needs several seconds to load TLS for the first time. {@code aionctl} waits for 10 s. */
+    /**
+     * The time limit for opening the port. A small device needs several seconds to load TLS for the first time, and
+     * {@code aionctl} waits for 10 s.
+     */
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(8);
 
     private final ServicesView file;
@@ -114,7 +117,8 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
 
     private void applyFile() {
         sockets.configure(file.current());
-        // Open the port only if a device is allowed to connect. Otherwise it opens with the first invitation or join.
+        // Open the port only if some device is allowed to connect. Otherwise the port opens when this device first
+        // invites or joins another one.
         if (properties.plainText()
                 || !sockets.devices().permits().devices().isEmpty()
                 || sockets.joiner().admissions().isOpen()) {

@@ -12,7 +12,7 @@ import org.springframework.util.unit.DataSize;
  *
  * @param plainText whether to exchange unencrypted kanban with devices that have not joined this one. Use it only if
  *     you trust every machine on the network: anyone who reaches the port can send kanban. Devices with the original
- *     AION need it only if they are on other hosts
+ *     AION need this setting only if they are on other hosts
  * @param window maximum number of kanban per queue that are sent but not yet acknowledged. The default of 64 allows
  *     more than 1,000 kanban a second at a round trip of 50 ms
  * @param windowBytes maximum total size of the unacknowledged kanban per queue; a larger kanban is sent alone. The
@@ -29,8 +29,8 @@ import org.springframework.util.unit.DataSize;
  *     checks and for calls from its master
  * @param proxy HTTP proxy through which this device joins others and reaches its master, such as
  *     {@code http://proxy.example:3128}
- * @param invitation the code from {@code aionctl device invite --devices}, meant for a disk image that many devices
- *     share. A device without a master uses the code to ask to become a worker
+ * @param invitation the invitation code from {@code aionctl device invite --devices}, meant for a disk image that many
+ *     devices share. A device without a master uses the code to ask to become a worker
  * @param device the port for other devices
  * @param original the port for devices that run the original AION (aion-core)
  */
@@ -51,7 +51,7 @@ public record SendAnythingProperties(
         @DefaultValue Original original) {
 
     private static final int MAX_WINDOW = 2_000;
-    /** The minimum idle timeout. Each side sends three heartbeats per timeout. */
+    /** The lowest allowed value of {@code silence}, the idle timeout of a connection. */
     private static final Duration MIN_SILENCE = Duration.ofMillis(300);
 
     public SendAnythingProperties {
@@ -86,8 +86,8 @@ public record SendAnythingProperties(
      * @param maxQueues maximum number of remote queues to receive from at once. Each gets its own RabbitMQ channel, so
      *     that a full queue blocks only its own senders
      * @param buffer maximum total size of the received kanban that RabbitMQ has not confirmed. The default of 12 MB is
-     *     three times a sender's {@code window-bytes}. One device may hold no more of the buffer than remains free, so
-     *     that a full queue does not block other devices
+     *     three times a sender's {@code window-bytes}. One device may use only as much of the buffer as it leaves free,
+     *     so that its full queue does not block other devices
      * @param greetWithin timeout for a new connection to identify itself, which a device normally does immediately
      * @param remembered number of kanban IDs to remember per queue, to detect duplicates. The default of 1,000 is about
      *     fifteen times a sender's {@code window}
@@ -123,15 +123,19 @@ public record SendAnythingProperties(
     /**
      * The port that receives kanban from devices with the original AION.
      *
-     * @param address address to listen on for devices with the original AION. Loopback, because senders are not
-     *     authenticated; other addresses need {@code aion.send-anything.plain-text}
-     * @param port port for devices with the original AION. 11011, as in the original; 0 chooses a free one
+     * @param address address to listen on for devices with the original AION. The default is loopback, because senders
+     *     are not authenticated. Other addresses need {@code aion.send-anything.plain-text}
+     * @param port port for devices with the original AION. The default of 11011 is the same as in the original; 0
+     *     chooses a free port
      */
     public record Original(
             @DefaultValue("127.0.0.1") String address,
             @DefaultValue("11011") int port) {}
 
-    /** Returns the effective address of the port for other devices. */
+    /**
+     * Returns the address on which the port for other devices listens: the configured one, or else loopback with plain
+     * text and all interfaces without it.
+     */
     String address() {
         return !device.address().isEmpty() ? device.address() : plainText ? "127.0.0.1" : "0.0.0.0";
     }

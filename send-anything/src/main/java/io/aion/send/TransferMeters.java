@@ -59,7 +59,7 @@ final class TransferMeters implements MeterSource {
         oldest.keySet().retainAll(devices.keySet());
         devices.forEach((name, device) -> {
             DeviceSenderStatus status = sending.get(name);
-            // Null means that the count is unknown. Unless the sender is busy, the previous time is then kept.
+            // Null means that the queue length is unknown. In that case, an idle sender keeps its previous time.
             Long queued = device.queued();
             if (status != null && status.busy()) {
                 oldest.put(name, Math.min(now, status.oldest()));

@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Exports the open health alerts as metrics. Omits events such as a restart, because they are already over. */
+/**
+ * Exports the ongoing health alerts (troubles) as metrics. Omits events such as a restart, because they are already
+ * over.
+ */
 final class TroubleMeters implements MeterSource {
 
     private final Supplier<List<DeviceTrouble>> troubles;
@@ -47,8 +50,8 @@ final class TroubleMeters implements MeterSource {
 
     /**
      * Returns the tags of an alert's gauge. The code comes from {@link DeviceTrouble#identity}, which reports
-     * {@code crashing} as {@code down}. A crash loop alternates between the two, and each change would reset the timer
-     * of an alerting rule in the monitoring system.
+     * {@code crashing} as {@code down}. A crash loop alternates between these two codes. If the tag changed with them,
+     * an alerting rule in the monitoring system would restart its timer each time.
      */
     private static List<String> tags(DeviceTrouble trouble) {
         PipelineTrouble kind = PipelineTrouble.ofCode(trouble.identity().getFirst());

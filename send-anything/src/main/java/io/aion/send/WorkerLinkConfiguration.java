@@ -64,7 +64,8 @@ class WorkerLinkConfiguration {
                 new ProgramStore(home.root()),
                 device.view()::current,
                 settings);
-        // Tell the launcher that this version of AION reaches its master, so that it is not rolled back.
+        // While the link is stable, tell the launcher that this version of AION reaches its master. The launcher then
+        // does not roll the upgrade back.
         link.whileStable(new UpgradeFiles(home.root())::markConnected);
         return link;
     }
@@ -87,8 +88,8 @@ class WorkerLinkConfiguration {
     }
 
     /**
-     * Starts the links when the application is ready, because in all-in-one the service broker does not respond
-     * earlier.
+     * Starts the links only when the application is ready. If all services run in one process (all-in-one), the service
+     * broker does not respond before that.
      */
     @Bean
     ApplicationListener<ApplicationReadyEvent> workerLinkStart(
@@ -101,9 +102,9 @@ class WorkerLinkConfiguration {
     }
 
     /**
-     * Delays the refusal of a kanban whose target microservice is unknown, if this device is a managed worker or the
-     * sender is one of its workers. The delay equals the idle timeout, which gives a returning worker time to connect
-     * and apply its new services.yml.
+     * Delays the refusal of a kanban whose target microservice is unknown. This applies if this device is a managed
+     * worker, or if the sender is one of this device's workers. The delay equals the idle timeout, which gives a
+     * reconnecting worker time to apply its new services.yml.
      */
     @Bean
     RefusalDelay refusalDelay(TrustedSockets sockets, WorkerLinks workers, SendAnythingProperties properties) {

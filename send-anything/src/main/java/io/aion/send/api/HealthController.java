@@ -28,9 +28,9 @@ public final class HealthController {
     /**
      * The health of this device.
      *
-     * @param troubles the health alerts of this device, then those of its workers; the most severe first
+     * @param troubles the health alerts of this device, followed by those of its workers; the most severe first
      * @param writes disk write statistics; null if Linux reports no disk for {@code AION_HOME}
-     * @param callFailure why a notification or the heartbeat cannot be sent; otherwise empty
+     * @param callFailure the reason why an alert notification or the heartbeat cannot be sent; empty if they can
      */
     public record DeviceHealth(
             List<DeviceTrouble> troubles, @Nullable DiskWrites writes, String callFailure) {}
@@ -38,8 +38,8 @@ public final class HealthController {
     /**
      * Returns the current health alerts and disk write statistics.
      *
-     * @param readDead false skips reading the dead-letter queues, so that other readers are not disturbed. The alert
-     *     {@code dead} may then lack its subject
+     * @param readDead whether to read the dead-letter queues, which briefly hides their kanban from other readers. If
+     *     false, the alert {@code dead} may not name the affected microservice
      */
     @GetMapping("/api/health")
     public DeviceHealth health(@RequestParam(defaultValue = "true") boolean readDead) {

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Builds the status of the transfers to and from each device, including why kanban are waiting. */
 public final class TransferList {
 
-    /** The idle status of a device to which this device sends nothing. */
+    /**
+     * The status of a device to which this device sends nothing: not paused, not busy, and without a reason to wait.
+     */
     private static final DeviceSenderStatus NO_SENDER = new DeviceSenderStatus(false, false, Long.MAX_VALUE, "");
 
     private final Supplier<Set<String>> devices;
@@ -71,7 +73,7 @@ public final class TransferList {
      * @param flow the flow ID; empty if an older AION is sending
      * @param service the target microservice, or the sending one if the receiver derives the target from it
      * @param number the instance number
-     * @param direction out or in
+     * @param direction {@code out} if this device sends, {@code in} if it receives
      * @param files number of files; 0 while unknown
      * @param bytes total size of the files
      * @param done bytes sent or received so far
@@ -101,7 +103,7 @@ public final class TransferList {
         Map<String, Traffic> traffic = transfers.all();
         Set<String> names = new TreeSet<>(devices.get());
         traffic.forEach((name, usage) -> {
-            // The empty name is a shared entry for the devices beyond the tracking limit.
+            // Only a limited number of devices is tracked. The others share one entry with an empty name.
             if (!name.isEmpty() && !usage.transfers().isEmpty()) {
                 names.add(name);
             }
@@ -144,6 +146,7 @@ public final class TransferList {
                 transfer.bytes(),
                 transfer.transferred(),
                 rate,
+                // The remaining seconds, rounded up.
                 rate == 0 ? null : (missing + rate - 1) / rate,
                 identity.since(),
                 transfer.isInterrupted() ? deviceReason : transfer.waitReason());

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** HTTP API for joining devices and managing their permissions. */
+/** HTTP API for joining devices (establishing mutual trust with an invitation code) and managing their permissions. */
 @RestController
 public final class TrustController {
 
@@ -37,7 +37,7 @@ public final class TrustController {
         /**
          * Opens the port and waits until it is listening.
          *
-         * @return the address at which other devices can probably reach it
+         * @return the address at which other devices can probably reach the port
          * @throws IOException with a message for the user, if the port does not open in time
          */
         HostAndPort open() throws IOException;
@@ -59,11 +59,12 @@ public final class TrustController {
     /**
      * A trusted device.
      *
-     * @param allowed the microservices that it may send to, or {@code all}
-     * @param connected whether it is connected now
-     * @param seen when it was last connected; null if never
-     * @param manages whether it may replace this device's services.yml
-     * @param masterFault why this worker is not connected to it; empty if it is connected or is not the master
+     * @param allowed the microservices that the device may send to, or {@code all}
+     * @param connected whether the device is connected now
+     * @param seen when the device was last connected; null if never
+     * @param manages whether the device may replace the local services.yml
+     * @param masterFault if the device is this worker's master, the reason why there is no connection to it; otherwise
+     *     empty
      */
     record Trusted(
             String name,
@@ -77,10 +78,11 @@ public final class TrustController {
      * A request for an invitation code.
      *
      * @param allow the microservices that the invited device may send to
-     * @param address the address at which it reaches this device, {@code HOST} or {@code HOST:PORT}; detected if
-     *     omitted
-     * @param devices for a disk image: how many devices may join with this code. An operator must admit each
-     * @param days how many days such a code is valid
+     * @param address the address at which the invited device reaches this one, {@code HOST} or {@code HOST:PORT};
+     *     detected if omitted
+     * @param devices how many devices may join with the code, if it is meant for a disk image that they share. An
+     *     operator must admit each of them
+     * @param days how many days a code for a disk image is valid
      */
     record Invite(
             @Nullable Set<String> allow,
@@ -88,17 +90,17 @@ public final class TrustController {
             @Nullable Integer devices,
             @Nullable Integer days) {}
 
-    /** The name under which a waiting device joins. */
+    /** A request to admit a waiting device under the given name. */
     record Admit(@Nullable String name) {}
 
-    /** An invitation code. It is valid once and for an hour, unless it is for a disk image. */
+    /** An invitation code. It can be used once within an hour, unless it is for a disk image. */
     record Invited(String code) {}
 
     /**
      * A request to join the device that issued a code.
      *
      * @param allow the microservices that the inviting device may send to
-     * @param manage whether it may replace this device's services.yml
+     * @param manage whether the inviting device may replace this device's services.yml
      */
     record Join(
             @Nullable String code,
@@ -106,10 +108,11 @@ public final class TrustController {
             @Nullable Boolean manage) {}
 
     /**
-     * A change of a device's permissions.
+     * A change of another device's permissions.
      *
+     * @param allow the microservices that the other device may send to
      * @param only whether to replace the allowed microservices instead of adding to them
-     * @param manage whether it may replace this device's services.yml; null leaves that unchanged
+     * @param manage whether the other device may replace this device's services.yml; null leaves that unchanged
      */
     record Allow(
             @Nullable Set<String> allow,
@@ -234,6 +237,7 @@ public final class TrustController {
      */
     private static HostAndPort parseAddress(String text, int port) {
         int colon = text.lastIndexOf(':');
+        // Several colons without brackets are an IPv6 address without a port.
         boolean noPort = colon < 0 || text.endsWith("]") || text.indexOf(':') != colon && !text.startsWith("[");
         try {
             return new HostAndPort(

@@ -43,8 +43,8 @@ public final class WorkerCallController {
     }
 
     /**
-     * Forwards a GET from a master to a worker, and returns the response. The name {@code *} returns a list of all
-     * devices' responses.
+     * Forwards a GET from a master to a worker, and returns the response. With the name {@code *}, the request goes to
+     * all devices, and the result is a list of their responses.
      */
     @GetMapping(DEVICE_PATH)
     void get(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * of sparse files. Chunk boundaries depend only on names, sizes and holes, so a resumed transfer can skip chunks
  * without reading any file.
  *
- * <p>A cached payload, binary data of the kanban that lies in Redis instead of on disk, is packed like a file.
+ * <p>A cached payload is binary data of the kanban that is kept in Redis instead of on disk. It is packed like a file.
  */
 public final class ChunkPacker implements AutoCloseable {
 
@@ -89,7 +89,7 @@ public final class ChunkPacker implements AutoCloseable {
     }
 
     /**
-     * Fills one chunk with segments, each of which ends at a hole, at the end of its file, or when the chunk is full.
+     * Fills one chunk with segments. A segment ends at a hole, at the end of its file, or at the end of the chunk.
      *
      * @param reading false to only advance the position, without reading any data
      */
@@ -103,13 +103,14 @@ public final class ChunkPacker implements AutoCloseable {
             long from = atHole ? holes.get(hole).end() : offset;
             int nextHole = atHole ? hole + 1 : hole;
             long remaining = (nextHole < holes.size() ? holes.get(nextHole).start() : entry.size()) - from;
+            // Skipping a hole takes a second header, for the empty segment below.
             int capacity = out.remaining() - FileSegment.headerSize(name) * (atHole ? 2 : 1);
             if (capacity < Math.min(remaining, MIN_SEGMENT) || capacity < 0) {
                 break;
             }
             if (atHole) {
-                // Before skipping the hole, send an empty segment at its start. The receiver opens a file only at an
-                // offset within the file's current length, also when resuming.
+                // Before skipping the hole, send an empty segment at its start. When the receiver opens or reopens a
+                // file, it requires the segment's offset to be within the file's current length.
                 packSegment(entry, name, out, 0, reading);
             }
             offset = from;

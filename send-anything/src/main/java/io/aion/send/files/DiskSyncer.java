@@ -13,16 +13,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Syncs files to disk on 16 threads, because parallel syncs take little longer than one. If the threads and their queue
- * are full, the caller does the sync itself.
+ * Syncs files to disk on 16 threads, because parallel syncs take little longer than one. If all threads are busy and
+ * their queue is full, the calling thread does the sync itself.
  */
 final class DiskSyncer implements AutoCloseable {
 
     private static final int THREADS = 16;
     private static final int IDLE_SECONDS = 5;
     /**
-     * Above this number of files, a batch syncs the whole file system once. That also flushes the data of other
-     * programs, so it does not pay off for a few files.
+     * Above this number of files, a batch syncs the whole file system once instead of each file. That also flushes the
+     * data of other programs, so it does not pay off for a few files.
      */
     static final int SYNCFS_THRESHOLD = 100;
 
@@ -43,8 +43,8 @@ final class DiskSyncer implements AutoCloseable {
     /** A group of writes within a transfer. Its callback runs when this batch and all earlier ones are on disk. */
     final class SyncBatch {
         /**
-         * Counts what the batch still waits for: its call of {@link #end}, the previous batch if there is one, and each
-         * running sync.
+         * The number of events that the batch still waits for: the call of {@link #end}, the completion of the previous
+         * batch if there is one, and each running sync.
          */
         private final AtomicInteger pending;
 
@@ -80,7 +80,6 @@ final class DiskSyncer implements AutoCloseable {
             return fileSystem != null;
         }
 
-        /** Syncs a file in the background. */
         void force(FileChannel file, boolean closeAfter) {
             pending.incrementAndGet();
             threads.execute(() -> {
@@ -106,6 +105,7 @@ final class DiskSyncer implements AutoCloseable {
          * @return the next batch
          */
         SyncBatch end(Runnable callback) {
+            // The next batch waits for two events: its own end, and the completion of this batch.
             SyncBatch next = new SyncBatch(2);
             onSynced = () -> {
                 if (failure != null) {
@@ -160,10 +160,14 @@ final class DiskSyncer implements AutoCloseable {
 
     /** Returns the first batch of a transfer. */
     SyncBatch begin() {
+        // The first batch waits only for its own end.
         return new SyncBatch(1);
     }
 
-    /** Syncs all folders in a tree. With {@code filesToo}, also syncs the files, which may date from before a crash. */
+    /**
+     * Syncs all folders in a tree. With {@code filesToo}, also syncs the files. That is needed for files that were
+     * written before a crash.
+     */
     static void forceAll(Path folder, SyncBatch batch, boolean filesToo) throws IOException {
         if (batch.syncsFileSystem() && !filesToo) {
             return;

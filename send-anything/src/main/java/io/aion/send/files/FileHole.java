@@ -8,7 +8,7 @@ import java.util.List;
  * A range of a sparse file that reads as zeros and takes no space on the disk.
  *
  * @param start offset of its first byte
- * @param end offset of the first byte behind it
+ * @param end offset of the first byte after it
  */
 record FileHole(long start, long end) {
 
@@ -18,7 +18,7 @@ record FileHole(long start, long end) {
     /** The maximum number of holes per kanban, which take about 3 MB of memory. Further holes count as data. */
     static final int MAX_HOLES = 100_000;
 
-    /** Smaller files are not searched, so a device that sends only pictures never loads the native calls. */
+    /** Smaller files are not searched for holes, so that a device that sends only pictures never loads native code. */
     private static final long MIN_FILE_SIZE = 1 << 20;
 
     /**

@@ -19,8 +19,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Chooses the staging folder of a transfer, and moves its complete files from there to the folders of the receiving
- * instance. In all methods, {@code owner} is that instance's data folder, and {@code key} identifies the transfer. The
- * data folder and its subfolders may each be a mount point, or a link to another disk.
+ * instance. The instance's data folder and its subfolders may each be a mount point, or a link to another disk.
  */
 final class FilePlacement {
 
@@ -45,15 +44,16 @@ final class FilePlacement {
         if (!isOtherMount(owner, owner.resolve(IncomingFileStore.RECEIVED))) {
             return Files.createDirectories(own);
         }
-        // Discard anything that was staged before "received" got its own mount. The rest may not fit on the old disk.
+        // Discard anything that was staged before the subfolder "received" got its own mount. The remaining files may
+        // not fit on the old disk.
         FileSystemUtils.deleteRecursively(own);
         return Files.createDirectories(staging.getLast().resolve(key));
     }
 
     /**
-     * Returns whether the folders are on different mounts. It tries to rename a file that does not exist: Linux reports
-     * different mounts before it looks for the file. Device numbers are not enough, because a container's volumes can
-     * be different mounts of one disk.
+     * Returns whether the folders are on different mounts. To find out, it tries to move a nonexistent file from one
+     * folder to the other. Linux reports a move across mounts before it looks for the file. Device numbers are not
+     * enough, because a container's volumes can be different mounts of one disk.
      */
     private static boolean isOtherMount(Path folder, Path other) {
         try {
@@ -78,8 +78,8 @@ final class FilePlacement {
             Path received = ensureFolder(owner, IncomingFileStore.RECEIVED);
             // Remove the files of an earlier delivery, in case a user has resent the kanban.
             FileSystemUtils.deleteRecursively(received.resolve(key));
-            // The first files may be days old. Fresh timestamps protect them from the data-sweeper until their kanban
-            // arrives.
+            // The files that arrived first may be days old. New timestamps keep the data-sweeper from deleting them
+            // before their kanban arrives.
             FileTime now = FileTime.from(Instant.now());
             walk(files, file -> Files.setLastModifiedTime(file, now));
             rename(files, received.resolve(key), folder);
@@ -107,8 +107,8 @@ final class FilePlacement {
     }
 
     /**
-     * Moves a file or folder, and copies it across disks. After a crash, source and target are each complete or
-     * missing.
+     * Moves a file or folder. Across disks, it copies the source and then deletes it. After a crash, source and target
+     * are each either complete or missing.
      */
     private static void rename(Path source, Path target, Path transfer) throws IOException {
         try {

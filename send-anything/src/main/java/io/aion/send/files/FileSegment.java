@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * An element of a chunk: a folder, or a part of a file.
+ * An element of a chunk (the unit in which files are sent to another device): a folder, or a part of a file.
  *
  * @param name the path relative to the transfer's folder
  * @param folder whether this is a folder, in which case the remaining components are unused
@@ -18,6 +18,7 @@ record FileSegment(String name, boolean folder, long size, long offset, ByteBuff
 
     private static final byte FOLDER = 'd';
     private static final byte FILE = 'f';
+    /** The header without the name: kind, length of the name, file size, offset and length of the data. */
     private static final int FIXED_HEADER = 1 + Integer.BYTES + Long.BYTES + Long.BYTES + Integer.BYTES;
 
     /** Returns the size of a segment's header. */
@@ -41,8 +42,8 @@ record FileSegment(String name, boolean folder, long size, long offset, ByteBuff
     }
 
     /**
-     * Reduces a long all-zero segment to its last byte, so that the rest becomes a hole. Older releases and aion-core
-     * send the holes of sparse files as zeros.
+     * Reduces a long all-zero segment to its last byte, so that the rest becomes a hole in a sparse file. Older
+     * releases and aion-core (the original AION) send holes as zeros.
      */
     FileSegment withoutZeros() {
         int length = data.remaining();

@@ -18,7 +18,9 @@ final class FileSystemSync implements AutoCloseable {
     /** Linux 5.8, as major * 1,000 + minor. Before that version, {@code syncfs} did not report write errors. */
     private static final int MIN_KERNEL = 5_008;
 
-    /** The file systems on which the call is known to wait for the disk. FUSE, for example, need not. */
+    /**
+     * The file systems on which {@code syncfs} is known to wait for the disk. On FUSE, for example, it may not wait.
+     */
     private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs", "btrfs", "f2fs");
 
     private static final boolean KERNEL_SUPPORTED = isKernelSupported();

@@ -36,7 +36,10 @@ public final class IncomingFileStore implements AutoCloseable {
 
     /** How long a completed transfer is remembered, in case its kanban is resent after a lost connection. */
     private static final Duration COMPLETED_TTL = Duration.ofHours(1);
-    /** How long an incomplete transfer is kept. The sender may be offline for days, and keeps payloads this long. */
+    /**
+     * How long an incomplete transfer is kept. The sender may be offline for days, and it keeps a kanban's payloads for
+     * the same time.
+     */
     private static final Duration INCOMPLETE_TTL = Duration.ofDays(7);
 
     private final Path data;
@@ -55,12 +58,14 @@ public final class IncomingFileStore implements AutoCloseable {
         this.keepFree = keepFree;
     }
 
-    /** Derives the folder name of a transfer. It is a hash, so that the sender cannot choose it. */
+    /**
+     * Derives the key of a transfer, which is the name of its folder. It is a hash, so that the sender cannot choose
+     * the name.
+     */
     public static String key(String device, String queue, String kanban) {
         return KanbanId.derived(kanban, device + '\0' + queue, 0, 0);
     }
 
-    /** Returns the folder of an instance. */
     public Path folder(String owner) {
         return data.resolve(owner);
     }
@@ -86,8 +91,10 @@ public final class IncomingFileStore implements AutoCloseable {
     }
 
     /**
-     * Registers a transfer if the disk has space for it. {@code fingerprint} is a hash of the files' names, sizes and
-     * timestamps, and {@code fresh} marks the sender's first attempt.
+     * Registers a transfer if the disk has space for it.
+     *
+     * @param fingerprint a hash of the files' names, sizes and timestamps
+     * @param fresh whether the sender starts with the first chunk regardless of earlier progress
      */
     private synchronized IncomingFiles begin(String owner, String key, long fingerprint, long bytes, boolean fresh)
             throws IOException {
@@ -177,8 +184,8 @@ public final class IncomingFileStore implements AutoCloseable {
             all.forEach(transfers::add);
         }
         List<Path> expired = expired(transfers, clock);
-        // The wall clock may have jumped ahead, so check again with DateFile's date, which guards against such jumps.
-        // Read that date only if something seems old.
+        // The wall clock may have jumped ahead, so check again with the trusted date from DateFile, which ignores such
+        // jumps. That date is read only if a transfer seems to be expired.
         if (!expired.isEmpty()) {
             for (Path transfer : expired(expired, DateFile.believed(data, staging, clock))) {
                 deleteIdle(owner, transfer);

@@ -59,7 +59,7 @@ public final class IncomingFiles implements AutoCloseable {
      *
      * @param owner the folder of the receiving instance
      * @param key identifies the transfer; must be a valid folder name
-     * @param fingerprint a hash of the sender's file list; earlier progress counts only if it is the same
+     * @param fingerprint a hash of the sender's file list; earlier progress counts only if the hash is unchanged
      * @param announced the total size of the files
      * @param fresh whether the sender starts with the first chunk regardless of earlier progress
      */
@@ -111,6 +111,7 @@ public final class IncomingFiles implements AutoCloseable {
     synchronized void write(FileSegment segment) throws IOException {
         if (!closed) {
             write(segment, segment.folder());
+            // Such a transfer has no numbered chunks, so it records 0 of them.
             endFullBatch(0);
         }
     }
@@ -185,8 +186,8 @@ public final class IncomingFiles implements AutoCloseable {
     }
 
     /**
-     * Creates the file for a segment at offset 0. For a later offset, reopens it and checks that the earlier bytes
-     * exist.
+     * Creates the file for a segment at offset 0. For a later offset, reopens the file and checks that the earlier
+     * bytes exist.
      */
     private FileChannel open(Path target, FileSegment segment, boolean mayExist) throws IOException {
         Set<java.nio.file.OpenOption> options = segment.offset() > 0
@@ -212,7 +213,8 @@ public final class IncomingFiles implements AutoCloseable {
             channel.close();
             throw new ProtocolViolationException("a part of file " + shortened(segment.name()) + " is missing");
         }
-        // Zeros are skipped, so remove any data that an attempt before a crash left in their place.
+        // Runs of zeros are not written, so cut off any old data that an attempt before a crash left beyond this
+        // offset.
         return channel.truncate(segment.offset());
     }
 
@@ -229,13 +231,17 @@ public final class IncomingFiles implements AutoCloseable {
         }
     }
 
-    /** Starts a sync once {@link #BATCH_BYTES} have been written. After the sync, records {@code chunks} as durable. */
+    /**
+     * Starts a sync if at least {@link #BATCH_BYTES} have been written since the last one. After the sync, records the
+     * given number of chunks as durable.
+     */
     private void endFullBatch(long chunks) {
         if (bytes - batchStart < BATCH_BYTES) {
             return;
         }
         batchStart = bytes;
         if (openFile != null) {
+            // The file is not complete yet, so it stays open (false).
             batch.force(openFile.channel(), false);
         }
         DiskSyncer.SyncBatch ended = batch;
@@ -267,6 +273,7 @@ public final class IncomingFiles implements AutoCloseable {
         if (chunks != progress.written()) {
             throw new ProtocolViolationException(progress.written() + " of " + chunks + " chunks have come");
         }
+        // After a resume, the files of earlier attempts may not be synced yet, so they are included.
         DiskSyncer.forceAll(folder, batch, unverifiedBelow > 0);
         return batch;
     }

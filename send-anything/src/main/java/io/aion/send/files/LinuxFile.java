@@ -34,7 +34,7 @@ final class LinuxFile implements AutoCloseable {
         this.descriptor = descriptor;
     }
 
-    /** Holds the method handles, so that they are linked only where they are available. */
+    /** Holds the method handles, so that they are linked on first use, and only on systems that support the calls. */
     private static final class Calls {
         static final MethodHandle OPEN = link("open", INT, ValueLayout.ADDRESS, INT);
         static final MethodHandle SYNCFS = link("syncfs", INT, INT);

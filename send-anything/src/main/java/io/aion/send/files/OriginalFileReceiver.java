@@ -192,7 +192,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
 
     /**
      * Returns a unique name. aion-core sends only the last segment of each path, so names can collide. A colliding
-     * entry gets its own folder, named after its position in {@code fileList}.
+     * entry gets its own folder, named after its position in {@code fileList}, as in {@code ~2/photo.jpg}.
      */
     private String uniqueName(String name) {
         String candidate = name;
@@ -265,6 +265,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
         if (incoming == null) {
             callback.accept(null);
         } else {
+            // This protocol has no numbered chunks, so their count is 0.
             incoming.finish(0, callback);
         }
     }

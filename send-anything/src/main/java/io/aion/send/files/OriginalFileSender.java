@@ -63,8 +63,8 @@ public final class OriginalFileSender implements AutoCloseable {
     }
 
     /**
-     * Finds and hashes all files. This must precede the first message, after which aion-core delivers the kanban even
-     * if the transfer fails.
+     * Finds and hashes all files. This must happen before the first message, because after that message aion-core
+     * delivers the kanban even if the transfer fails.
      *
      * @param data the folder {@code AION_HOME/Data}
      */
@@ -100,7 +100,8 @@ public final class OriginalFileSender implements AutoCloseable {
         for (int i = 0; i < paths.size(); i++) {
             String name = TransferPaths.FILES + "/" + paths.get(i);
             OutgoingEntry root = Objects.requireNonNull(all.get(name));
-            // This range holds all names that start with "name/", because '0' is the character after '/'.
+            // For a folder, the range holds all names that start with "name/", because '0' is the character after '/'.
+            // For a file, it holds only that file.
             var contents = root.folder() ? files.subMap(name + '/', name + '0') : files.subMap(name, true, name, true);
             entries.add(new ListEntry(names.get(i), root, contents.values()));
         }
@@ -161,8 +162,8 @@ public final class OriginalFileSender implements AutoCloseable {
     }
 
     /**
-     * Sends one file. Only its last message may name the subfolder: the server builds the path from the {@code relDir}
-     * of both the last and the first message, but creates only the folder of the last.
+     * Sends one file. Only the last message may name the subfolder. The server builds the file's path from the
+     * {@code relDir} of both the last and the first message, but it creates only the folder that the last one names.
      */
     private void sendFile(MessageSink sink, HashedFile file, String subfolder, String name)
             throws IOException, UnsendableException, InterruptedException {

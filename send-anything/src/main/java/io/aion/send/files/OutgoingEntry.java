@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A file, folder or payload (binary data to which a kanban refers) to send to another device.
  *
  * @param name the path on the receiver, relative to the transfer's folder
- * @param root the entry of the kanban's {@code fileList} that contains it; null for a payload in the cache
+ * @param root the element of the kanban's {@code fileList} that contains this entry; null for a payload in the cache
  * @param folder whether this is a folder
  * @param changed the modification time in epoch milliseconds
  * @param holes the holes of a sparse file, which are not sent
@@ -42,8 +42,8 @@ record OutgoingEntry(String name, @Nullable Root root, boolean folder, long size
     record Root(String name, Path path) {}
 
     /**
-     * Returns the local path, or null for a cached payload. The path is not stored, because 100,000 of them would use
-     * too much memory.
+     * Returns the local path, or null for a cached payload. The path is computed on demand, because the 100,000 entries
+     * that a kanban may have would need too much memory for their paths.
      */
     @Nullable
     Path source() {

@@ -98,7 +98,7 @@ public final class OutgoingFiles implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new UnsendableException("fileList can't be read: " + e.getMessage());
         }
-        // These are the indexes of the entries that neither repeat another entry nor lie inside one.
+        // These are the indexes of the paths that neither repeat another path nor lie inside one.
         List<Integer> distinct = TransferPaths.distinct(paths);
         for (int i : distinct) {
             addEntry(trail, kanban.fileList().get(i), TransferPaths.FILES + "/" + paths.get(i));
@@ -106,7 +106,8 @@ public final class OutgoingFiles implements AutoCloseable {
         if (distinct.size() == paths.size()) {
             return;
         }
-        // An entry inside a listed folder is sent with that folder, unless it is missing or spelled differently there.
+        // A path inside a listed folder was already added with that folder, unless it is missing or spelled differently
+        // on disk. Try to add such paths separately.
         Set<String> names = items.stream().map(OutgoingEntry::name).collect(Collectors.toCollection(HashSet::new));
         for (int i : IntStream.range(0, paths.size())
                 .boxed()
@@ -213,9 +214,9 @@ public final class OutgoingFiles implements AutoCloseable {
     }
 
     /**
-     * Adds the payloads: large data that the kanban references, in the cache or in a file. A payload with several names
-     * is added once. Payloads are added last, and a kanban may have at most 100, so only the last 100 items are
-     * searched for duplicates.
+     * Adds the payloads, which are large data that the kanban references, in the cache or in a file. A payload with
+     * several names is added only once. To detect it, searching the last 100 entries is enough, because payloads are
+     * added last and a kanban has at most 100.
      */
     private void addPayloads() throws IOException, UnsendableException {
         for (var entry : Payloads.usable(kanban).entrySet()) {

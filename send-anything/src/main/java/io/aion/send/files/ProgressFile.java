@@ -11,11 +11,11 @@ import java.util.UUID;
 
 /**
  * Stores the progress of an incoming file transfer, so that it can resume. The files arrive in numbered chunks. After a
- * process crash, the transfer resumes after the last written chunk. After a reboot, which a changed boot ID reveals, it
- * resumes after the last chunk that was synced to disk.
+ * process crash, the transfer resumes after the last written chunk. After a reboot, it resumes after the last chunk
+ * that was synced to disk. A changed boot ID reveals the reboot.
  *
  * <p>The file holds six longs: the fingerprint, the two halves of the boot ID, the number of written chunks, the number
- * of synced chunks, and 1 once the transfer is complete ("stored").
+ * of synced chunks, and a flag that is 1 once the transfer is complete.
  */
 final class ProgressFile implements AutoCloseable {
 
@@ -28,7 +28,10 @@ final class ProgressFile implements AutoCloseable {
     private final FileChannel file;
     private final ByteBuffer fields;
 
-    /** A marker file that records a reboot during the transfer. Data of unsynced chunks may have survived on disk. */
+    /**
+     * A marker file that records a reboot during the transfer. After a reboot, any unsynced chunk may or may not have
+     * survived on disk.
+     */
     private final Path rebootMarker;
 
     private ProgressFile(FileChannel file, ByteBuffer fields, Path rebootMarker) {
@@ -55,6 +58,7 @@ final class ProgressFile implements AutoCloseable {
             fields.putLong(0, fingerprint);
         } else if (fields.getLong(Long.BYTES) != boot.getMostSignificantBits()
                 || fields.getLong(2 * Long.BYTES) != boot.getLeastSignificantBits()) {
+            // The boot ID has changed, so only the synced chunks count as written.
             fields.putLong(WRITTEN_OFFSET, fields.getLong(SYNCED_OFFSET));
             if (fields.getLong(SYNCED_OFFSET) > 0) {
                 Files.write(rebootMarker, new byte[0]);
@@ -85,20 +89,20 @@ final class ProgressFile implements AutoCloseable {
         }
     }
 
-    /** Returns the number of written chunks. */
     long written() {
         return fields.getLong(WRITTEN_OFFSET);
     }
 
     /**
-     * Returns the chunk number below which a chunk's files may already exist from an earlier attempt. After a process
-     * crash, this includes only one chunk beyond the written ones. After a reboot, it includes every chunk. Returns 0
-     * for a transfer that starts from the beginning.
+     * Returns the chunk number below which an earlier attempt may already have created a chunk's files. After a process
+     * crash, that includes the written chunks and one more. After a reboot, it includes every chunk. Returns 0 for a
+     * transfer that starts from the beginning.
      */
     long unverifiedBelow() {
         return written() == 0 ? 0 : Files.exists(rebootMarker) ? Long.MAX_VALUE : written() + 1;
     }
 
+    /** Records the number of written chunks, without syncing the file. */
     void written(long chunks) throws IOException {
         put(WRITTEN_OFFSET, chunks);
     }

@@ -11,7 +11,9 @@ import java.util.Set;
  */
 record ReceivingDisk(FileStore store, long keepFree) {
 
-    /** File systems that fill holes with zeros. They are common on USB disks and memory cards. */
+    /**
+     * File systems without sparse files, which fill holes with zeros. They are common on USB disks and memory cards.
+     */
     private static final Set<String> WITHOUT_HOLES = Set.of("vfat", "exfat", "msdos");
 
     boolean supportsHoles() {

@@ -65,8 +65,8 @@ final class SourcePaths {
     }
 
     /**
-     * Finds another Unicode spelling of a path that does not exist. macOS writes "ü" as two characters, and keyboards
-     * as one.
+     * Returns the path in the Unicode spelling that exists on disk, or the given path if there is none. For example,
+     * macOS writes "ü" as two characters, and keyboards as one.
      */
     private static Path spelledAsOnDisk(Path path) throws IOException {
         if (path.getParent() == null || Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -75,6 +75,7 @@ final class SourcePaths {
         Path folder = spelledAsOnDisk(path.getParent());
         Path exact = folder.resolve(path.getFileName());
         String name = normalizedName(exact);
+        // An ASCII name has only one spelling.
         if (name.chars().allMatch(each -> each < 0x80)
                 || Files.exists(exact, LinkOption.NOFOLLOW_LINKS)
                 || !Files.isDirectory(folder)) {

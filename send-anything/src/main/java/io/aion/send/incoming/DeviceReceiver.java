@@ -52,7 +52,7 @@ public final class DeviceReceiver implements AutoCloseable {
     private final Clock clock;
     /** Limits the memory for received kanban that RabbitMQ has not confirmed yet, in KiB. */
     private final FairBudget budget;
-    /** A random ID by which other devices recognize this process. It is never 0. */
+    /** A random ID by which other devices recognize this process. Setting the lowest bit ensures that it is never 0. */
     private final long processId = new SecureRandom().nextLong() | 1;
 
     private final ReverseConnections reverseConnections;
@@ -237,7 +237,8 @@ public final class DeviceReceiver implements AutoCloseable {
     }
 
     /**
-     * Stops accepting kanban, answers the pending ones, and closes all connections. Senders resend unanswered kanban.
+     * Stops accepting kanban, answers the pending ones, and closes all connections. Senders resend any kanban that
+     * remains unanswered.
      */
     @Override
     public void close() {
@@ -256,8 +257,8 @@ public final class DeviceReceiver implements AutoCloseable {
     }
 
     /**
-     * Waits until the senders have an answer for each received kanban. They would resend an unanswered kanban after the
-     * restart, which duplicates it if RabbitMQ already has it.
+     * Waits until the senders have an answer for each received kanban. A sender would resend an unanswered kanban after
+     * the restart, which creates a duplicate if RabbitMQ already has that kanban.
      */
     private void drainConnections() {
         long deadline = System.nanoTime() + DRAIN_LIMIT.toNanos();

@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param greetWithin timeout for the first frame of a connection
  * @param silence idle time after which a connection counts as lost
  * @param remembered number of kanban IDs to remember per queue, to detect duplicates
- * @param longestPause maximum pause between two attempts to listen
+ * @param longestPause maximum delay between two attempts to listen or to open a reverse connection
  * @param keepFree bytes that incoming files must leave free on the disk
  */
 public record DeviceReceiverSettings(

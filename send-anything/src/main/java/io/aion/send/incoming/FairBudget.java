@@ -6,9 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A limited resource, such as buffer memory or concurrent calls, that all sending devices share. A request is granted
- * only if the device's new total does not exceed what is free before the request. So a device that releases nothing
- * stops at about half, unless one request is very large.
+ * A limited resource, such as buffer memory or concurrent calls, that all sending devices share. No device can starve
+ * the others: a request is granted only if the device would then hold no more than is free before the request. For
+ * example, with a budget of 100, a device that acquires 1 at a time and releases nothing stops at 50. A single large
+ * request can take more than half.
  */
 final class FairBudget {
 

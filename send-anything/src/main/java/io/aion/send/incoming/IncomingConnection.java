@@ -84,7 +84,10 @@ final class IncomingConnection implements AutoCloseable {
         });
     }
 
-    /** Reads the greeting within a deadline. The idle timeout would not stop a peer that trickles bytes. */
+    /**
+     * Reads the greeting within a deadline. The idle timeout alone would not stop a peer that sends its bytes very
+     * slowly.
+     */
     private Frame.Hello readGreeting(Duration timeout) throws IOException {
         try (SocketDeadline _ = new SocketDeadline(socket::close, timeout)) {
             if (socket.receive() instanceof Frame.Hello hello) {
@@ -94,7 +97,10 @@ final class IncomingConnection implements AutoCloseable {
         }
     }
 
-    /** Logs that services.yml does not list the device. It may have been renamed, or may only send. */
+    /**
+     * Logs a note if services.yml does not list the device. That need not be an error: the device may have been
+     * renamed, or may only send.
+     */
     private void logIfUnlisted(String device) {
         if (context.local()
                 .get()
@@ -234,8 +240,8 @@ final class IncomingConnection implements AutoCloseable {
     }
 
     private void countAnswered() {
-        // At shutdown, the last answer is followed by a goodbye. A file connection gets none, because the sender would
-        // then close its kanban connection too, and miss the answers there.
+        // At shutdown, the last answer is followed by a goodbye. A file connection gets no goodbye, because the sender
+        // would then also close its kanban connection, and miss the answers on that connection.
         if (pending.decrementAndGet() == 0 && draining && carriesKanban) {
             answers.add(new Frame.Bye("its AION stops"));
         }

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class IncomingTransfers implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(IncomingTransfers.class);
-    /** The number of checksum errors after which a transfer is refused, because they are no longer a coincidence. */
+    /** The number of checksum errors after which a transfer is refused. So many errors suggest faulty hardware. */
     private static final int MAX_CHECKSUM_ERRORS = 3;
 
     /**
@@ -53,7 +53,7 @@ final class IncomingTransfers implements AutoCloseable {
     /** The chunk buffer. It is allocated on demand, because most connections carry no files. */
     private @Nullable ChunkFrame chunk;
     /**
-     * Identifies the kanban and the type of failure that were logged last, so that retries do not repeat the warning.
+     * Identifies the last logged failure by its kanban and exception type, so that retries do not repeat the warning.
      */
     private String lastLogged = "";
 
@@ -100,7 +100,7 @@ final class IncomingTransfers implements AutoCloseable {
             ActiveTransfer transfer = new ActiveTransfer(offer, owner, key, files, shown(offer));
             traffic.begin(transfer.shown());
             active.put(offer.transfer(), transfer);
-            // After a fresh offer, the sender starts at chunk 0 without waiting to hear where to resume.
+            // After a "fresh" offer, the sender starts at chunk 0 at once. Otherwise it waits to hear where to resume.
             if (!offer.fresh()) {
                 answers.accept(new Frame.Resume(offer.transfer(), files.nextChunk()));
             }
@@ -115,6 +115,7 @@ final class IncomingTransfers implements AutoCloseable {
                 offer.flow(),
                 offer.service(),
                 offer.number(),
+                // False marks the transfer as incoming.
                 false,
                 context.clock().instant()));
         shown.setSize(offer.files(), offer.bytes());

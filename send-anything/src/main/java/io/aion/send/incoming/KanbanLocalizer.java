@@ -40,7 +40,7 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         }
         KanbanCodec.Decoded decoded =
                 KanbanCodec.decode(properties.getContentType(), message.body(), KanbanLimits.GRPC);
-        // A "foreign" body is not in the kanban format, and so has no paths to rewrite.
+        // A "foreign" body is not in the kanban format, so it has no paths to rewrite.
         if (decoded.foreign()) {
             return message.body();
         }
@@ -90,9 +90,9 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
     }
 
     /**
-     * Gives this device's copy of a kanban that was sent to several devices its own ID, as a child of the original.
-     * With a shared ID, the devices' outputs would share an ID too, and a microservice that collects them would drop
-     * them as duplicates.
+     * Gives a new ID to this device's copy of a kanban that was sent to several devices. The copy becomes a child of
+     * the original. Output IDs are derived from input IDs, so without this, all devices would produce outputs with the
+     * same ID. A microservice that collects these outputs would drop them as duplicates.
      */
     static AMQP.BasicProperties withOwnId(AMQP.BasicProperties properties, String device) {
         String id = String.valueOf(properties.getMessageId());

@@ -9,7 +9,8 @@ import java.util.Set;
  * The configuration by which this device accepts and routes incoming kanban.
  *
  * @param name this device's name
- * @param formerNames the names under which other devices joined it, which differ after a rename
+ * @param formerNames the names that this device had when other devices joined it. They differ from {@code name} after a
+ *     rename
  * @param permits the microservices that each device may send to
  * @param file this device's services.yml
  * @param worker whether a master manages this device
@@ -29,8 +30,9 @@ public record LocalDevice(
     }
 
     /**
-     * Returns an error message if the name is not this device's, and otherwise an empty string. The kanban then wait on
-     * the sender, because a wrong address must not move them all to the dead-letter queue.
+     * Returns an error message if a sender addresses this device by a wrong name, and otherwise an empty string. After
+     * such an error, the kanban stay queued on the sender, because a wrong address must not move them all to the
+     * dead-letter queue.
      */
     String nameError(String device) {
         return device.equals(name) || formerNames.contains(device)

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles one gRPC call in which a device with aion-core, the original AION, sends a kanban (message) and its files.
- * The kanban arrives first, then the files, then {@code EOS}. The kanban is then published to RabbitMQ, and the outcome
- * is the call's response.
+ * The kanban arrives first, then the files, then {@code EOS} (end of stream). The kanban is then published to RabbitMQ,
+ * and the outcome is the call's response.
  *
  * <p>That protocol has no kanban IDs, so a kanban that is resent after a lost response counts as a new one.
  */
@@ -43,8 +43,8 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
 
     private static final Logger LOG = LoggerFactory.getLogger(OriginalIncomingCall.class);
     /**
-     * The maximum number of bytes to discard after a refusal before responding anyway. The response is held back,
-     * because the sender reads it only at the end of its stream.
+     * After a refusal, the remaining messages are discarded and the response is held back, because the sender reads it
+     * only at the end of its stream. Once this many bytes have been discarded, the response is sent anyway.
      */
     private static final long MAX_SKIPPED_BYTES = 64L << 20;
 
@@ -59,6 +59,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
     /** Whether the last message has arrived. */
     private volatile boolean complete;
 
+    /** The reason why the kanban is refused; empty if it is not. */
     private volatile String refusal = "";
     private long skippedBytes;
 
@@ -177,6 +178,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
 
     private static IncomingRoute.Address address(SendKanban message, Kanban kanban) {
         return new IncomingRoute.Address(
+                // False means that the target is named explicitly, instead of being chosen by the connection key.
                 message.getNextService(), message.getNextNumber(), false, kanban.routingConnectionKey());
     }
 
@@ -198,8 +200,9 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
     }
 
     /**
-     * Wraps the kanban in a frame of AION's own protocol, so that it is published like any other. Its paths are already
-     * local, and {@code SERVICE.NUMBER} stands in for the sender's queue name.
+     * Publishes the kanban like any other, by wrapping it in a frame of AION's own protocol. The frame needs no
+     * sequence number, and no paths in it must be rewritten, because they are already local. {@code SERVICE.NUMBER}
+     * stands in for the sender's queue name.
      */
     private void publish(CallState call) throws ProtocolViolationException {
         Kanban kanban = call.kanban();

@@ -7,13 +7,16 @@ import io.aion.send.transfer.Transfer;
 import io.aion.services.Device;
 
 /**
- * Reports the progress of a transfer from an aion-core device.
+ * Reports the progress of a transfer from a device that runs aion-core, the original AION.
  *
  * @param traffic the statistics for that device
  */
 record OriginalIncomingTransfer(Traffic traffic, Transfer transfer) {
 
-    /** Looks up the sender by its address, because aion-core sends no name. An unknown address serves as the name. */
+    /**
+     * Creates the progress report. It looks up the sender's name by its address, because aion-core sends no name. If
+     * services.yml has no such device, the address serves as the name.
+     */
     static OriginalIncomingTransfer of(
             ReceiverContext context, LocalDevice local, String remote, String id, SendKanban message) {
         String from = local.file().devices().values().stream()
@@ -21,6 +24,7 @@ record OriginalIncomingTransfer(Traffic traffic, Transfer transfer) {
                 .map(Device::name)
                 .findFirst()
                 .orElse(remote);
+        // The kanban starts a new flow, so its ID is also the flow's ID. False marks the transfer as incoming.
         Transfer.Identity identity = new Transfer.Identity(
                 id,
                 id,

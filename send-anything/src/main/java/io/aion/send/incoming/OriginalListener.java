@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gRPC server for devices that run aion-core, the original AION. Each call delivers one kanban (message) with its
- * files, which are published and stored like those of other devices.
+ * files. The kanban is published and the files are stored as for any other device.
  */
 public final class OriginalListener implements AutoCloseable {
 
@@ -109,7 +109,10 @@ public final class OriginalListener implements AutoCloseable {
         }
     }
 
-    /** Answers a call that aion-core lacks, which tells a sender that this device does not run aion-core. */
+    /**
+     * Answers the probe by which a sender detects aion-core. aion-core lacks this method, so an answer tells the sender
+     * that this device does not run aion-core.
+     */
     private static void answerProbe(Empty request, StreamObserver<Empty> answer) {
         answer.onNext(request);
         answer.onCompleted();

@@ -12,7 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Binds a port for other devices. While that fails, it retries with growing pauses and logs each reason once. */
+/**
+ * Binds a port for other devices. While that fails, it retries with backoff, and logs the reason whenever it changes.
+ */
 final class PortBinder {
 
     private static final Logger LOG = LoggerFactory.getLogger(PortBinder.class);
@@ -56,7 +58,7 @@ final class PortBinder {
     /**
      * Opens the port in the background.
      *
-     * @param policy returns why listening on an address is forbidden, or an empty string
+     * @param policy returns the reason why listening on an address is forbidden, or an empty string if it is allowed
      */
     void open(Function<InetAddress, String> policy, PortServer portServer) {
         Thread.ofVirtual().name("port-" + endpoint.port()).start(() -> {

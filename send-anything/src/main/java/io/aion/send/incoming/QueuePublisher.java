@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Publishes the kanban (messages) from one queue of one sending device to RabbitMQ, in order. The publisher outlives
  * connections and remembers recent IDs, so a kanban that is resent after a reconnect is answered but not published
- * again. The order also holds while an old and a new connection overlap, because each delivers in order.
+ * again. The order also holds while an old and a new connection overlap, because each connection delivers its kanban in
+ * order.
  */
 final class QueuePublisher implements AutoCloseable {
 
@@ -152,6 +153,7 @@ final class QueuePublisher implements AutoCloseable {
         return pending.get() == 0;
     }
 
+    /** Returns how often RabbitMQ has rejected (nacked) a kanban, which a full queue does. */
     long nacked() {
         return rabbit.stats().nacked();
     }
@@ -167,8 +169,8 @@ final class QueuePublisher implements AutoCloseable {
     }
 
     /**
-     * Publishes a kanban unless it is a duplicate. An {@link IllegalStateException} is temporary, and makes the sender
-     * resend the kanban. Any other exception from {@link #publish} refuses it.
+     * Publishes a kanban unless it is a duplicate. If {@link #publish} throws an {@link IllegalStateException}, the
+     * failure is temporary, and the sender resends the kanban. Any other exception refuses the kanban.
      */
     private void handle(PendingKanban next) throws InterruptedException {
         if (next.gone().getAsBoolean()) {
@@ -181,6 +183,7 @@ final class QueuePublisher implements AutoCloseable {
         String id = properties.getMessageId() == null ? "" : properties.getMessageId();
         CompletableFuture<@Nullable Void> earlier = recent.get(id);
         if (earlier != null && !earlier.isCompletedExceptionally()) {
+            // The kanban is a duplicate, so it is not new (false), and gets the result of its first copy.
             answer(next, earlier, false);
             return;
         }
@@ -203,9 +206,9 @@ final class QueuePublisher implements AutoCloseable {
             recent.pollFirstEntry();
         }
         answer(next, outcome, true);
-        // Confirms are normally not awaited. To keep the order, wait in three cases: for the first kanban of a target,
-        // because a new exchange briefly has no binding; for a kanban routed by key, whose target is unknown here; and
-        // for a target that demands strict order.
+        // Confirms are normally not awaited. To keep the order, wait in three cases. (1) The kanban is routed by key,
+        // so its target is unknown here. (2) It is the first kanban for its target, and a new exchange briefly has no
+        // binding. (3) The target demands strict order.
         if (message.byKey() || !confirmedTargets.contains(message.service()) || isStrict(message.service())) {
             await(outcome);
             if (!outcome.isCompletedExceptionally()) {

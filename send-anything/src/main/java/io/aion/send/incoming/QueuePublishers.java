@@ -21,16 +21,18 @@ import java.util.function.Supplier;
 
 /**
  * Passes the kanban (messages) from other devices to {@link QueuePublisher}s, one for each queue of each sending
- * device. When there are {@code limit} publishers, a new one replaces the least recently used idle one. Each remembers
- * {@code maxRecent} kanban IDs to detect duplicates.
+ * device. The number of publishers is limited. At the limit, a new publisher replaces the least recently used idle one.
  */
 final class QueuePublishers implements AutoCloseable {
 
-    /** AMQP's limit for a queue name, which also exceeds any device name. */
+    /** AMQP's limit for a queue name. No device name is that long either. */
     private static final int MAX_NAME_LENGTH = 255;
     /** The wait for confirms at shutdown. It is short, because senders resend unconfirmed kanban. */
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(2);
-    /** Waits for a missing exchange: services.yml lists the service, so the service broker is about to declare it. */
+    /**
+     * Makes publishing wait if the exchange is missing. services.yml lists the target, so the service broker is about
+     * to declare its exchange.
+     */
     private static final SenderSettings SENDER_SETTINGS =
             SenderSettings.DEFAULT.withWaitForExchange(true).withCloseWait(CLOSE_WAIT);
 
@@ -38,7 +40,7 @@ final class QueuePublishers implements AutoCloseable {
      * A queue on another device.
      *
      * @param device the sending device
-     * @param original whether the device runs aion-core, and so is not authenticated
+     * @param original whether the device runs aion-core (the original AION), which is not authenticated
      */
     private record SourceQueue(String device, String queue, boolean original) {}
 
@@ -47,6 +49,7 @@ final class QueuePublishers implements AutoCloseable {
     private final KanbanLocalizer localizer;
     private final Supplier<Optional<LocalDevice>> local;
     private final int limit;
+    /** The number of kanban IDs that each publisher remembers, to detect duplicates. */
     private final int maxRecent;
     private final Clock clock;
     /** The publishers, least recently used first. */

@@ -17,15 +17,17 @@ public final class RefusalDelay {
 
     private final Predicate<String> inSameFleet;
     private final long delayNanos;
+    /** The recent refusals, by sending device and target microservice. */
     private final Map<List<String>, Refusals> refused = new HashMap<>();
 
-    /** The first and the latest refusal, from {@link System#nanoTime()}. */
+    /** The times of the first and the latest refusal, from {@link System#nanoTime()}. */
     private record Refusals(long first, long last) {}
 
     /**
      * Creates a delay.
      *
-     * @param inSameFleet whether the named device may belong to the same fleet as this device
+     * @param inSameFleet whether the named device may belong to the same fleet (a master and its workers) as this
+     *     device
      * @param delay how long the kanban for a microservice may wait
      */
     public RefusalDelay(Predicate<String> inSameFleet, Duration delay) {
@@ -33,7 +35,11 @@ public final class RefusalDelay {
         delayNanos = delay.toNanos();
     }
 
-    /** Returns whether an unroutable kanban from the device should wait instead of being refused. */
+    /**
+     * Returns whether an unroutable kanban from the device should wait instead of being refused. The delay starts with
+     * the first such kanban for the microservice. Once it has passed, further kanban are refused at once, until none
+     * has come for the length of the delay.
+     */
     synchronized boolean shouldWait(String device, String service) {
         if (!inSameFleet.test(device)) {
             return false;

@@ -3,10 +3,13 @@ package io.aion.send.incoming;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/** Remembers why each host was refused, so that its retries, which come every few seconds, are logged only once. */
+/**
+ * Remembers why each host was refused. A refused host retries every few seconds, but the same reason should be logged
+ * only once.
+ */
 final class RefusedHosts {
 
-    /** Equals the maximum number of devices in services.yml. */
+    /** The maximum number of remembered hosts, which equals the maximum number of devices in services.yml. */
     private static final int MAX_HOSTS = 1_000;
 
     private final SequencedMap<String, String> reasons = new LinkedHashMap<>();

@@ -24,12 +24,13 @@ import org.slf4j.LoggerFactory;
 final class ReverseDialer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReverseDialer.class);
-    /** The first pause is short, because a file transfer may be waiting for the next connection. */
+    /** The initial backoff is short, because a file transfer may be waiting for the next connection. */
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
     /** The retry interval for a peer that does not support reverse connections, in case it has been upgraded. */
     private static final Duration OLD_PEER_RETRY = Duration.ofMinutes(5);
     /**
-     * The maximum number of connections. The peer uses three at a time, and may lose some before this device notices.
+     * The maximum number of connections. The peer uses three at a time. The others are spares, because this device may
+     * still count connections that the peer has already lost.
      */
     private static final int MAX_CONNECTIONS = 6;
 
@@ -52,7 +53,6 @@ final class ReverseDialer implements AutoCloseable {
     private final Semaphore freeSlots = new Semaphore(MAX_CONNECTIONS);
     private final Backoff backoff;
     private final CountDownLatch closed = new CountDownLatch(1);
-    /** Closes the idle connection. */
     private volatile Runnable closeIdle = () -> {};
 
     private String lastLogged = "";
@@ -92,7 +92,7 @@ final class ReverseDialer implements AutoCloseable {
         }
     }
 
-    /** Opens a connection and waits until the peer uses it. Returns the pause before the next connection. */
+    /** Opens a connection and waits until the peer uses it. Returns the delay before the next connection. */
     private Duration open() {
         boolean inUse = false;
         try {
@@ -155,7 +155,7 @@ final class ReverseDialer implements AutoCloseable {
         }
     }
 
-    /** Logs a failure as information only: the other device may connect directly, or have nothing to send. */
+    /** Logs a failure at level INFO only, because the other device may connect directly, or have nothing to send. */
     private void report(String reason) {
         if (closed.getCount() > 0 && !reason.equals(lastLogged)) {
             LOG.info("device {} can't send kanban over a connection that this one opens: {}", device.name(), reason);

@@ -7,7 +7,8 @@ import java.util.function.BiFunction;
 
 /**
  * Keeps a {@link ReverseDialer} running for each other device that has an address in services.yml. A dialer opens
- * connections over which that device sends kanban to this one, which works even if that device can't reach this one.
+ * connections over which the other device sends kanban to this one. That works even if the other device can't reach
+ * this one.
  */
 final class ReverseDialers implements AutoCloseable {
 

@@ -10,10 +10,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class BacklogPacer {
 
+    /** A kanban counts as backlog from this age on. */
     private static final long BACKLOG_AGE_MICROS = TimeUnit.SECONDS.toMicros(10);
     /**
-     * Allows 500 kanban a second. In {@code benchmarks/away}, 1,000 a second made a local delivery take 1.4 times as
-     * long.
+     * The interval between backlog kanban, which allows 500 a second. In {@code benchmarks/away}, 1,000 a second made a
+     * local delivery take 1.4 times as long.
      */
     private static final long NANOS_PER_KANBAN = Duration.ofMillis(2).toNanos();
     /** The minimum ratio of sending rate to production rate. */

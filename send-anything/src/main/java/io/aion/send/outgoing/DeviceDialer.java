@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Opens connections to one other device. It tries the address in services.yml first. If that fails or there is none, it
- * uses a reverse connection that the other device has opened.
+ * Opens connections to one other device. It tries the address in services.yml first. If that fails or there is no
+ * address, it uses a reverse connection, which is one that the other device has opened.
  *
  * @param ownName this device's name
  */
@@ -31,7 +31,8 @@ record DeviceDialer(
      * Opens the connection for kanban.
      *
      * @param onOpen receives the socket before the handshake, so that the caller can abort it
-     * @param aborted ends the wait for a reverse connection, after a call of {@link ReverseConnections#wake}
+     * @param aborted tells whether to stop waiting for a reverse connection. It is checked after each call of
+     *     {@link ReverseConnections#wake}
      */
     DeviceConnection connect(Consumer<FrameSocket> onOpen, BooleanSupplier aborted)
             throws IOException, InterruptedException {
@@ -56,7 +57,7 @@ record DeviceDialer(
         }
     }
 
-    /** Opens a connection for files, in the same direction as the first connection. */
+    /** Opens a connection for files. It is a reverse connection if the connection for kanban is one. */
     DeviceConnection connectForFiles(DeviceConnection first, Consumer<FrameSocket> onOpen, BooleanSupplier aborted)
             throws IOException, InterruptedException {
         return first.reverse() ? reverse(onOpen, aborted) : connect(onOpen, aborted);

@@ -32,7 +32,7 @@ final class DeviceQueueReaders {
     void read(String queue, int window, Consumer<Delivery> consumer) {
         ReaderSettings settings = ReaderSettings.DEFAULT.withMaxPrefetch(window).withInstance("send-anything", 0);
         // After a reconnect to RabbitMQ, the next kanban may arrive on another thread while the consumer is still busy.
-        // The lock is fair, because several threads may wait after several reconnects.
+        // The lock is fair, so that it also keeps the order if several threads wait after several reconnects.
         ReentrantLock orderLock = new ReentrantLock(true);
         Consumer<Delivery> ordered = delivery -> {
             orderLock.lock();
@@ -47,7 +47,7 @@ final class DeviceQueueReaders {
     }
 
     /**
-     * Stops deliveries. Call it before returning kanban to their queues, because a running reader would react by
+     * Stops deliveries. Call this before requeuing kanban, because a running reader would react to the requeuing by
      * opening a new channel.
      */
     void stop() {

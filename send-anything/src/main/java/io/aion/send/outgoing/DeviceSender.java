@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends kanban (messages) to one other device, and reconnects after each failure until it is closed. The connection may
- * be a reverse one, which the other device has opened. If that device runs "the original" (aion-core, the Go
- * implementation), its protocol is used instead.
+ * be a reverse one, which the other device has opened. If the other device runs aion-core, the original AION, the
+ * sender uses aion-core's protocol.
  */
 final class DeviceSender implements AutoCloseable {
 
@@ -51,7 +51,7 @@ final class DeviceSender implements AutoCloseable {
     /** Whether the peer responded to the last attempt. If so, a new reverse connection does not shorten the backoff. */
     private boolean answered;
 
-    /** The ID of the kanban whose file transfer resumed last. {@link #progressChunks} of its chunks had arrived. */
+    /** The kanban whose file transfer resumed most recently, and the number of its chunks that had arrived by then. */
     private String progressKanban = "";
 
     private long progressChunks;
@@ -87,6 +87,7 @@ final class DeviceSender implements AutoCloseable {
     /** Returns the current status. */
     DeviceSenderStatus status() {
         boolean paused = pauseSwitch.isPaused();
+        // The reason to wait is, in this order: a pause, a connection error, or a problem of the open connection.
         String reason = paused ? PAUSED.formatted(peer.name()) : fault.isEmpty() ? waitReason.get() : fault;
         // A send time of 0 means unknown. Such a kanban makes the sender busy, but must not count as the oldest.
         OptionalLong oldest = inFlight.get()
@@ -96,7 +97,6 @@ final class DeviceSender implements AutoCloseable {
         return new DeviceSenderStatus(paused, oldest.isPresent(), oldest.orElse(Long.MAX_VALUE), reason);
     }
 
-    /** Pauses or resumes sending. */
     void pause(boolean paused) {
         if (pauseSwitch.pause(paused)) {
             LOG.info("a person has {} the sending to device {}", paused ? "paused" : "resumed", peer.name());
@@ -149,7 +149,8 @@ final class DeviceSender implements AutoCloseable {
     }
 
     /**
-     * Connects and sends until the connection ends. Falls back to aion-core's protocol, unless the device has refused.
+     * Connects and sends until the connection ends. If connecting fails, it tries aion-core's protocol, unless the
+     * device has explicitly refused the connection.
      */
     private void send() throws IOException, InterruptedException {
         answered = false;
@@ -171,6 +172,7 @@ final class DeviceSender implements AutoCloseable {
         send(connection);
     }
 
+    /** Sends over an open connection until it ends. */
     private void send(DeviceConnection connection) throws IOException {
         answered = true;
         try (FrameSocket socket = connection.socket();
@@ -246,6 +248,7 @@ final class DeviceSender implements AutoCloseable {
         }
     }
 
+    /** Sets the action that closes the connection, and runs it at once if the sender is already paused or closed. */
     private void setDisconnect(Runnable closing) {
         disconnect = closing;
         if (pauseSwitch.isStopped()) {
@@ -254,7 +257,8 @@ final class DeviceSender implements AutoCloseable {
     }
 
     /**
-     * Resets the backoff only after a delivery, so that a connection that fails on every kanban is retried less often.
+     * Handles a kanban that the device has accepted. The backoff is reset here instead of after connecting, so that it
+     * keeps growing for a connection that fails on every kanban.
      */
     private void accepted() {
         backoff.reset();

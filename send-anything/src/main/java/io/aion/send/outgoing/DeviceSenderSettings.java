@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param windowBytes maximum total size of these kanban; a larger kanban is sent alone
  * @param connectWithin the connection timeout
  * @param silence idle time after which a connection counts as lost
- * @param longestPause maximum pause between two attempts to connect
+ * @param longestPause maximum delay between two attempts to connect
  */
 public record DeviceSenderSettings(
         boolean plainText,

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The sending side: a {@link DeviceSender} for each device in services.yml that kanban can be sent to. */
+/** Manages a {@link DeviceSender} for each device in services.yml that kanban can be sent to. */
 public final class DeviceSenders implements AutoCloseable {
 
     private final DeviceSockets sockets;

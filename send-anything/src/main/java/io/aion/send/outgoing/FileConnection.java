@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection that sends only files to another device, so that kanban (messages) never wait behind them. Transfers
- * share it and send one chunk each in turn. When it ends, the separate connection for kanban is closed too. After
- * reconnecting, transfers resume.
+ * A connection that sends only files to another device, so that kanban (messages) never wait behind them. Several
+ * transfers share it, and take turns to send one chunk each. If this connection fails, the separate connection for
+ * kanban is closed too. The transfers resume after both have reconnected.
  */
 final class FileConnection implements AutoCloseable {
 
@@ -66,7 +66,7 @@ final class FileConnection implements AutoCloseable {
         Thread.ofVirtual().name("files").start(this::readAnswers);
     }
 
-    /** Starts a transfer. Blocks while too many are open. */
+    /** Starts a transfer. Blocks while the maximum number of transfers is in progress. */
     Upload begin() throws ConnectionEndedException, InterruptedException {
         freeSlots.acquire();
         Upload upload = new Upload(numbers.incrementAndGet());
@@ -103,8 +103,8 @@ final class FileConnection implements AutoCloseable {
     }
 
     /**
-     * Cancels a transfer for an operator. The local sender stops immediately, and the other device is notified in the
-     * background.
+     * Cancels a transfer at an operator's request. The local sender stops immediately, and the other device is notified
+     * in the background.
      *
      * @return false if the other device has already stored all files
      */

@@ -7,8 +7,8 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two file connections to a device, opened on demand. Small transfers have their own, so that they do not wait
- * behind large ones.
+ * Holds the two file connections to a device, which are opened on demand. Small transfers have their own connection, so
+ * that they do not wait behind large ones.
  */
 final class FileConnections implements AutoCloseable {
 

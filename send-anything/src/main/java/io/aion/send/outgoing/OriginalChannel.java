@@ -50,8 +50,9 @@ final class OriginalChannel implements AutoCloseable {
     }
 
     /**
-     * Returns whether it is worth probing for aion-core after AION's own protocol has failed. With the default port it
-     * is, because aion-core listens elsewhere. With a custom port, only if something accepted the connection.
+     * Returns whether it is worth probing for aion-core after AION's own protocol has failed. With the default port, it
+     * always is, because aion-core listens on other ports. With a custom port, it is only if something accepted the
+     * connection on that port.
      */
     static boolean shouldProbe(Peer peer, IOException failure) {
         boolean noConnection = failure instanceof ConnectException || failure instanceof SocketTimeoutException;
@@ -67,9 +68,9 @@ final class OriginalChannel implements AutoCloseable {
      * Probes the {@link #ports} and connects.
      *
      * @param wasOriginal whether the device ran aion-core before. If the Java AION answers now, the device was
-     *     upgraded, and false is returned instead of an exception
+     *     upgraded. The method then returns false instead of throwing an exception
      * @return false if no aion-core device responds, or unencrypted connections to its address are not allowed
-     * @throws DeviceRefusedException if the device runs the Java AION, and should have been reachable by its protocol
+     * @throws DeviceRefusedException if the device runs the Java AION, so that AION's own protocol should have worked
      */
     boolean connect(boolean wasOriginal) throws IOException, InterruptedException {
         InetAddress address = InetAddress.getByName(peer.host());
@@ -114,7 +115,7 @@ final class OriginalChannel implements AutoCloseable {
         return channel;
     }
 
-    /** Returns whether aion-core answered a probe. It lacks the probed method, and so answers UNIMPLEMENTED. */
+    /** Returns whether aion-core answered a probe. aion-core lacks the probed method, so it answers UNIMPLEMENTED. */
     private static boolean isOriginal(Future<Empty> answer, int port, boolean wasOriginal)
             throws DeviceRefusedException, InterruptedException {
         try {
@@ -137,8 +138,8 @@ final class OriginalChannel implements AutoCloseable {
     }
 
     /**
-     * Starts a call for one kanban. First checks that the device still answers: a write to a vanished device succeeds,
-     * and that kanban would be dead-lettered instead of waiting.
+     * Starts a call for one kanban, after checking that the device still answers. Without the check, the first write to
+     * a vanished device would seem to succeed. The kanban would then move to the dead-letter queue instead of waiting.
      */
     BlockingClientCall<SendContext, UploadStatus> startCall() throws IOException, InterruptedException {
         if (connected == null

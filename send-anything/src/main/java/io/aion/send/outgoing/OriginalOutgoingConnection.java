@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class OriginalOutgoingConnection implements AutoCloseable {
 
     /**
-     * The initial pause after a failed upload, so that a full remote disk does not dead-letter a whole queue at once.
+     * The initial backoff after a failed upload. Without it, a full disk on the other device would move a whole queue
+     * to the dead-letter queue at once.
      */
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
 
@@ -70,7 +71,6 @@ final class OriginalOutgoingConnection implements AutoCloseable {
         this.onAccepted = onAccepted;
     }
 
-    /** Starts consuming the queues. */
     void begin() {
         for (Peer.DeviceQueue queue : context.peer().queues()) {
             Backoff backoff = new Backoff(FIRST_PAUSE, context.settings().longestPause(), 2);
@@ -94,8 +94,8 @@ final class OriginalOutgoingConnection implements AutoCloseable {
     }
 
     /**
-     * Starts no more uploads, and closes the connection after the current ones. An aborted upload must not be
-     * repeated, because aion-core delivers its kanban anyway.
+     * Starts no more uploads, and closes the connection after the current ones. They are allowed to finish because an
+     * aborted upload can't be repeated: aion-core delivers its kanban anyway.
      *
      * @param stopping whether AION is shutting down, which aborts uploads after {@link #STOP_WAIT}
      */
@@ -110,7 +110,10 @@ final class OriginalOutgoingConnection implements AutoCloseable {
         }
     }
 
-    /** Sends a kanban, and blocks its queue until the kanban is settled. */
+    /**
+     * Sends a kanban, and blocks its queue until the upload has ended. After a failed upload, it also waits for the
+     * backoff.
+     */
     private void send(Peer.DeviceQueue queue, Delivery delivery, Backoff backoff) {
         try {
             String failure = settle(queue, delivery);
@@ -128,9 +131,10 @@ final class OriginalOutgoingConnection implements AutoCloseable {
     }
 
     /**
-     * Uploads a kanban and settles it: acknowledges it, moves it to the dead-letter queue ("parks" it), or requeues it
-     * if the connection has ended. Returns the error if the upload failed after it had started, or else an empty
-     * string.
+     * Uploads a kanban and acknowledges it. If the kanban can't be sent, moves it to the dead-letter queue. If the
+     * connection has ended, requeues it.
+     *
+     * @return the error if the upload failed after it had started, and otherwise an empty string
      */
     private String settle(Peer.DeviceQueue queue, Delivery delivery) throws InterruptedException {
         Transfer transfer = OutgoingTransfers.newTransfer(queue, delivery.trail(), context.clock());
@@ -138,8 +142,8 @@ final class OriginalOutgoingConnection implements AutoCloseable {
         inFlight.add(delivery);
         try {
             checkNotEnded();
-            // Skip the notices that ask a device to erase logged kanban. They list kanban IDs, which aion-core does not
-            // have.
+            // Skip the notices that ask a device to erase logged kanban. They refer to kanban by ID, and aion-core has
+            // no such IDs.
             if (!delivery.trail().service().equals(Names.ERASURES)) {
                 upload(upload, transfer, queue, delivery);
                 onAccepted.run();

@@ -44,7 +44,6 @@ final class OriginalUpload {
     private final Transfer transfer;
     private long sentBytes;
     private boolean started;
-    /** Whether the last message of the current call is sent. */
     private volatile boolean complete;
 
     /**
@@ -118,6 +117,7 @@ final class OriginalUpload {
         }
     }
 
+    /** Cancels the call and returns true, unless its last message has been sent already. */
     private boolean cancel(BlockingClientCall<?, ?> call, String reason) {
         if (complete) {
             return false;

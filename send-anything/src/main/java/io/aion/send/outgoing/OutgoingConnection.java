@@ -38,7 +38,7 @@ final class OutgoingConnection implements AutoCloseable {
     private final AtomicLong sequence = new AtomicLong();
     private volatile boolean closed;
 
-    /** A kanban in flight. It caches three of the kanban's fields, to avoid decoding it again. */
+    /** A kanban in flight. The last three components are copied from the kanban, to avoid decoding it again. */
     private record UnansweredKanban(
             Delivery delivery, QueueWindow window, int bytes, String key, boolean hasFiles, boolean hasDataPath) {}
 
@@ -47,7 +47,10 @@ final class OutgoingConnection implements AutoCloseable {
         private final Peer.DeviceQueue queue;
         private final Semaphore freeBytes;
         private final BacklogPacer pacer = new BacklogPacer();
-        /** Completes when the last kanban that waited for its files has been sent, so that none overtakes it. */
+        /**
+         * Completes when the last kanban that had to wait for files has been sent. Later kanban of the queue wait for
+         * this future, so that they do not overtake it.
+         */
         private CompletableFuture<?> lastSend = CompletableFuture.completedFuture(null);
 
         private QueueWindow(Peer.DeviceQueue queue, int bytes) {
@@ -71,7 +74,6 @@ final class OutgoingConnection implements AutoCloseable {
         this.onAccepted = onAccepted;
     }
 
-    /** Starts consuming the queues. */
     void begin() {
         for (Peer.DeviceQueue queue : context.peer().queues()) {
             QueueWindow window = new QueueWindow(queue, context.settings().windowBytes());
@@ -121,7 +123,7 @@ final class OutgoingConnection implements AutoCloseable {
 
     /**
      * Waits for the rate limits and for space in the window, and sends the kanban's files. The kanban itself follows
-     * once they are stored and the earlier kanban of its queue are sent.
+     * once the files are stored and the earlier kanban of its queue are sent.
      */
     private void send(QueueWindow window, Delivery delivery) {
         String key = delivery.kanban().routingConnectionKey();
@@ -191,7 +193,8 @@ final class OutgoingConnection implements AutoCloseable {
         Trail trail = delivery.trail();
         // If the queue has no fixed target, the receiver derives the target from the sender and the connection key.
         boolean byKey = queue.service().isEmpty();
-        // A kanban without an ID gets the one assigned on reading, so that logs and traces agree on both devices.
+        // If the message came without an ID, send the ID that was assigned when it was read, so that logs and traces
+        // agree on both devices.
         var properties = delivery.named()
                 ? delivery.properties()
                 : delivery.properties()
@@ -219,6 +222,7 @@ final class OutgoingConnection implements AutoCloseable {
                 sent.key(),
                 packed,
                 delivery.body(),
+                // Whether the body has paths that the receiver must rewrite.
                 !delivery.foreign() && (!fileOwner.isEmpty() || sent.hasDataPath()),
                 fileOwner);
     }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the files of one kanban (message) to another device, with retries. Each attempt offers the files, learns which
- * chunks are missing, sends those, and waits for the answer. The first attempt of a small transfer is "fresh": it sends
- * all chunks at once, and handles the answer asynchronously.
+ * chunks are missing, sends those, and waits for the answer. The first attempt of a small transfer is pipelined
+ * instead: it sends all chunks right after the offer, and handles the answer asynchronously.
  */
 final class OutgoingTransfer {
 
@@ -45,7 +45,8 @@ final class OutgoingTransfer {
     }
 
     /**
-     * Retries until the files are stored or the transfer fails permanently. A fresh attempt returns before its answer.
+     * Retries until the files are stored or the transfer fails permanently. After a pipelined attempt, it returns
+     * without waiting for the answer.
      *
      * @param firstAttempt false if the other device may already have some of the chunks
      */
@@ -129,7 +130,7 @@ final class OutgoingTransfer {
         }
     }
 
-    /** Evaluates an answer. Returns the reason to retry, or an empty string if the files are stored. */
+    /** Processes an answer. Returns the reason to retry, or an empty string if the files are stored. */
     private String evaluate(Frame answer) throws UnsendableException {
         return switch (answer) {
             case Frame.Stored confirmation -> {
@@ -143,7 +144,8 @@ final class OutgoingTransfer {
     }
 
     /**
-     * Offers the files and sends the missing chunks. Sends none if the receiver answers the offer with a final result.
+     * Offers the files and sends the missing chunks. Sends no chunks if the receiver answers the offer with a final
+     * result.
      */
     private FileConnection.Upload send(OutgoingFiles files, boolean fresh)
             throws IOException, UnsendableException, InterruptedException, ExecutionException {
@@ -176,7 +178,8 @@ final class OutgoingTransfer {
         transfer.waitReason("");
         ChunkFrame chunk = transfers.acquireChunk();
         try (ChunkPacker packer = new ChunkPacker(files, transfers.payloads(queue))) {
-            // A transfer cancelled between attempts is offered first, so that the peer knows which files to delete.
+            // If the transfer was cancelled between attempts, it is withdrawn only now, after the offer. The offer
+            // tells the peer which files to delete.
             if (!transfer.cancelReason().isEmpty()) {
                 throw new UnsendableException(transfer.cancelReason());
             }
@@ -195,6 +198,7 @@ final class OutgoingTransfer {
         }
     }
 
+    /** Sends the remaining chunks, followed by the end marker. Stops early if the transfer has a result already. */
     private void send(FileConnection connection, FileConnection.Upload upload, ChunkPacker packer, ChunkFrame chunk)
             throws IOException, UnsendableException {
         transfer.transferred(packer.bytes());

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the files of each kanban (message) to another device, ahead of the kanban, and holds the resources that these
- * transfers share. The payloads of a kanban, which are data stored outside its body, travel like files. Small transfers
- * are pipelined. The large transfers of a queue run one at a time.
+ * transfers share. A kanban's payloads (data stored outside its body) are sent like files. Small transfers are
+ * pipelined. The large transfers of a queue run one at a time.
  */
 final class OutgoingTransfers implements AutoCloseable {
 
@@ -83,7 +83,8 @@ final class OutgoingTransfers implements AutoCloseable {
     }
 
     /**
-     * Sends the files of a kanban. Blocks during the upload, but not for the answer or retries of a small transfer.
+     * Sends the files of a kanban. For a large transfer, it blocks until the files are stored. For a small one, it
+     * returns after sending them once, without waiting for the answer or for retries.
      *
      * @return a future of the instance that owns the files on the receiver, or of an empty string if there are no
      *     files. It fails with {@link UnsendableException} if the kanban must move to the dead-letter queue, and with
@@ -107,6 +108,7 @@ final class OutgoingTransfers implements AutoCloseable {
     /** Creates the progress entry for a transfer that starts now. */
     static Transfer newTransfer(Peer.DeviceQueue queue, Trail trail, Clock clock) {
         return new Transfer(new Transfer.Identity(
+                // True marks the transfer as outgoing.
                 trail.id(), trail.flow(), service(queue, trail), number(queue, trail), true, clock.instant()));
     }
 

@@ -21,6 +21,7 @@ final class PauseSwitch {
         return closed;
     }
 
+    /** Returns whether the sender is paused or closed. */
     boolean isStopped() {
         return paused || closed;
     }

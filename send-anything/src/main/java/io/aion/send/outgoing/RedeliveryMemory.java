@@ -19,15 +19,18 @@ import java.util.function.Consumer;
  * Remembers outgoing kanban (messages) across connections, in case RabbitMQ redelivers them.
  *
  * <p>It keeps the IDs of the kanban that the other device has accepted, so that they are not sent twice. A quorum queue
- * can lose the last acknowledgements before a channel closes (rabbitmq-server issue 10327). A receiver that has
- * restarted, or that runs aion-core, would not detect the duplicates.
+ * can lose the last acknowledgements before a channel closes (rabbitmq-server issue 10327). The receiver would not
+ * detect these duplicates if it has restarted, or if it runs aion-core (the original AION).
  *
- * <p>It also keeps the IDs that AION assigned to kanban without one, because a file transfer can resume only under the
- * same ID. Such a kanban is recognized by its content, so identical kanban may swap IDs, which is harmless.
+ * <p>It also keeps the IDs that AION assigned to kanban that arrived without an ID, because a file transfer can resume
+ * only under the same ID. Such a kanban is recognized by its content, so identical kanban may swap IDs, which is
+ * harmless.
  */
 final class RedeliveryMemory {
 
-    /** The maximum number of remembered IDs, which is enough for the unacknowledged kanban of a hundred queues. */
+    /**
+     * The maximum number of assigned IDs to remember. It is enough for the unacknowledged kanban of a hundred queues.
+     */
     private static final int MAX_ASSIGNED_IDS = 10_000;
 
     /** The content hash of each requeued kanban, by assigned ID. */
@@ -44,11 +47,14 @@ final class RedeliveryMemory {
      * @param window the maximum number of unacknowledged kanban per queue
      */
     RedeliveryMemory(int window) {
-        // A lost acknowledgement keeps its place in the window, so at most one window of others can follow it.
+        // A kanban whose acknowledgement was lost still takes up a place in the window. At most one more window of
+        // kanban can therefore follow it, so two windows of IDs are enough.
         maxPerQueue = 2 * window;
     }
 
-    /** Passes a kanban to the consumer, unless the other device has it already: then it is only acknowledged. */
+    /**
+     * Passes a kanban to the consumer. If the other device has already accepted the kanban, it is only acknowledged.
+     */
     void deliver(String queue, Delivery delivery, Consumer<Delivery> consumer) {
         Delivery tracked = new TrackedDelivery(this, queue, delivery, trail(queue, delivery));
         if (delivery.repeated() && wasAccepted(queue, delivery.trail().id())) {
@@ -76,7 +82,8 @@ final class RedeliveryMemory {
     }
 
     /**
-     * Returns the kanban's trail (its ID, origin and times), with the ID from an earlier delivery if AION assigned one.
+     * Returns the kanban's trail (its ID, origin and times). If AION assigned an ID during an earlier delivery, the
+     * trail has that ID again.
      */
     private Trail trail(String queue, Delivery delivery) {
         Trail trail = delivery.trail();
@@ -126,7 +133,7 @@ final class RedeliveryMemory {
     }
 
     /**
-     * A delivery that records how it was settled.
+     * A delivery that tells the memory when it is acknowledged or requeued.
      *
      * @param came the delivery from RabbitMQ
      */

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Cancels transfers to one device. The kanban moves to the dead-letter queue, and the following kanban keep their
- * order.
+ * Cancels transfers to one device. The cancelled kanban moves to the dead-letter queue, and the following kanban keep
+ * their order.
  *
  * @param reading the lock that is held while the queues are consumed
  */
@@ -21,8 +21,8 @@ record TransferCancellation(DeviceSenderContext context, ReentrantLock reading) 
 
     private static final String REASON = "cancelled by a person; 'aionctl dead resend' sends it again";
     /**
-     * How long to wait for the kanban. RabbitMQ delivers the head of a queue in milliseconds, unless the device is
-     * busy.
+     * How long to search the queues for the kanban. RabbitMQ delivers the head of a queue in milliseconds, unless this
+     * device is busy.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -31,7 +31,7 @@ record TransferCancellation(DeviceSenderContext context, ReentrantLock reading) 
         if (transfer.isPresent() && !transfer.get().isInterrupted()) {
             return transfer.get().cancel(REASON) ? CancelResult.DONE : CancelResult.TOO_LATE;
         }
-        // The kanban may still be in its queue. That can be searched only while no connection is consuming it.
+        // The kanban may still be in its queue. The queues can be searched only while no connection consumes them.
         if (!reading.tryLock(1, TimeUnit.SECONDS)) {
             return CancelResult.UNKNOWN;
         }
@@ -47,8 +47,10 @@ record TransferCancellation(DeviceSenderContext context, ReentrantLock reading) 
     }
 
     /**
-     * Dead-letters a kanban near the head of its queue while the device is unreachable. The other kanban are requeued
-     * in order.
+     * Searches for a kanban near the head of each queue, and moves it to the dead-letter queue. The other kanban are
+     * requeued in order.
+     *
+     * @return whether the kanban was found
      */
     private boolean deadLetter(String kanban) throws InterruptedException {
         CountDownLatch found = new CountDownLatch(1);
