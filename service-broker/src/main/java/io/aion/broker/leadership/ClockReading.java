@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A simultaneous reading of the monotonic clock and the wall clock. The former stops while a machine sleeps and the
- * latter jumps when it is set, so an expiry check uses whichever has advanced further.
+ * A simultaneous reading of the monotonic clock and the wall clock. The monotonic clock stops while the machine sleeps,
+ * and the wall clock jumps when it is set. An expiry check therefore uses the clock that has advanced further.
  *
  * @param nanos the value of {@link System#nanoTime}
  * @param at the wall-clock time

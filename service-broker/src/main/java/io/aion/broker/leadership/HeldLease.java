@@ -3,12 +3,13 @@ package io.aion.broker.leadership;
 import java.time.Duration;
 
 /**
- * Tracks whether this service broker may act as the leader. It may do so until the renew deadline, counted from when it
- * <em>sent</em> the last successful renewal. Others take over only after seeing the lease unchanged for the longer
- * lease duration. Leaders therefore do not overlap, despite slow responses, process pauses or clock changes.
+ * Tracks whether this service broker holds the lease, and so may act as the leader. It may act until the renew
+ * deadline, counted from when it <em>sent</em> the last successful renewal. Other service brokers take over only after
+ * they have seen the lease unchanged for the lease duration, which is longer than that deadline. Leaders therefore do
+ * not overlap, despite slow responses, process pauses or clock changes.
  *
- * @param term the number of times that it has become the leader
- * @param held whether it held the lease according to the last response
+ * @param term the number of times that this service broker has become the leader
+ * @param held whether this service broker held the lease according to the last response
  * @param renewed when the last successful renewal was sent
  */
 public record HeldLease(long term, boolean held, ClockReading renewed) {
@@ -19,8 +20,8 @@ public record HeldLease(long term, boolean held, ClockReading renewed) {
     }
 
     /**
-     * Records a successful renewal. If the term has expired in the meantime, a new one begins, since another leader may
-     * have acted.
+     * Returns the state after a successful renewal. If the term has expired in the meantime, a new one begins, since
+     * another leader may have acted.
      *
      * @param sentAt when the request was sent
      * @param now when the response arrived
@@ -29,7 +30,7 @@ public record HeldLease(long term, boolean held, ClockReading renewed) {
         return new HeldLease(isValidAt(now, deadline) ? term : term + 1, true, sentAt);
     }
 
-    /** Records the loss of the lease. */
+    /** Returns the state after the loss of the lease. */
     public HeldLease lost() {
         return new HeldLease(term, false, renewed);
     }

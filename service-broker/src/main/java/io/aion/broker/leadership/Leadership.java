@@ -1,8 +1,8 @@
 package io.aion.broker.leadership;
 
 /**
- * Decides which service broker of a namespace is active. Only that one modifies RabbitMQ, runs instances and accepts
- * changes, while the others stand by. Running instances and kanban do not depend on any of them.
+ * Decides which service broker of a namespace is active. Only that one, the leader, modifies RabbitMQ, runs instances
+ * and accepts changes, while the others stand by. Running instances and kanban do not depend on any service broker.
  */
 public interface Leadership extends AutoCloseable {
 
@@ -15,7 +15,7 @@ public interface Leadership extends AutoCloseable {
      */
     long term();
 
-    /** Returns whether this service broker is active now. */
+    /** Returns whether this service broker is the leader now. */
     default boolean acts() {
         return term() != NONE;
     }
@@ -37,8 +37,8 @@ public interface Leadership extends AutoCloseable {
     void start(Runnable onChange);
 
     /**
-     * Gives up the leadership, so that another service broker can take over immediately. All work must have stopped
-     * before.
+     * Gives up the leadership, so that another service broker can take over immediately. The caller must stop all work
+     * first.
      */
     @Override
     void close();

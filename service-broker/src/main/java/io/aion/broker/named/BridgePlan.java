@@ -17,12 +17,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans the bridges in one virtual host. A bridge is a queue that a traced microservice writes to instead of its real
- * output queue. It passes each message to an exchange, which delivers it to the real queue and a copy to AION's message
- * log. The objects are created from the receiving end backwards, with the bridges last. Nothing is deleted, so an
- * unused bridge still forwards its remaining messages.
+ * Plans the bridges in one virtual host. A microservice is <em>traced</em> if services.yml sets {@code traced}. AION
+ * then logs its output to the queues that it names in {@code env}. For that, the microservice writes to a
+ * <em>bridge</em>, a queue that stands in for the real output queue (the target). The bridge passes each message to an
+ * exchange, which delivers the message to the target and a copy to the kanban log.
  *
- * <p>A microservice is traced if services.yml sets {@code traced}, so that its output to user-named queues is logged.
+ * <p>The objects are created from the receiving end backwards, with the bridges last. Nothing is deleted, so an unused
+ * bridge still forwards its remaining messages.
  */
 final class BridgePlan {
 
@@ -32,14 +33,13 @@ final class BridgePlan {
     private final Host host;
     private final String hostName;
     private final boolean isOwnHost;
+    /** The queue that collects the copies for the log in a virtual host other than AION's own. */
     private final String copyQueue;
     /** Whether this virtual host contains the kanban log and any microservice is traced. */
     private final boolean holdsLog;
 
     private final TopologyLimits limits;
-    /**
-     * The existing and planned bridges. The pattern of the RabbitMQ policy that makes them forward lists each by name.
-     */
+    /** The existing and planned bridges. The bridge policy, which makes them forward messages, lists each by name. */
     private final SortedSet<String> covered = new TreeSet<>();
 
     private final Map<QueueId, String> refused = new TreeMap<>();
@@ -82,8 +82,7 @@ final class BridgePlan {
     }
 
     /**
-     * Returns why a bridge can't be set up, or an empty string. A "plain" queue has the properties that AION would
-     * declare.
+     * Returns why a bridge can't be set up, or an empty string if it can.
      *
      * @param length the length of the policy's pattern with this bridge included
      */
@@ -121,6 +120,7 @@ final class BridgePlan {
         return length > HostPlan.MAX_PATTERN_LENGTH ? HostPlan.TOO_MANY : "";
     }
 
+    /** Returns the reason for each bridge that can't be set up. */
     Map<QueueId, String> refused() {
         return refused;
     }
@@ -145,6 +145,7 @@ final class BridgePlan {
         return ready;
     }
 
+    /** Appends the actions that set up the policy, the exchange, the bindings and the bridges, in that order. */
     void addActions(List<NamedAction> actions, QueueSize limit) {
         if (!isNeeded()) {
             return;
@@ -169,7 +170,7 @@ final class BridgePlan {
         }
     }
 
-    /** Routes the copies for the log: directly in AION's own virtual host, and to a collecting queue in any other. */
+    /** Routes the copies to the log queue in AION's own virtual host, or to the copy queue in any other. */
     private void routeCopies(List<NamedAction> actions) {
         if (!isOwnHost) {
             QueueInfo existing = host.queues().get(copyQueue);
@@ -179,7 +180,7 @@ final class BridgePlan {
             }
             bind(copyBinding(), actions);
         } else if (host.queues().containsKey(Names.LOG)) {
-            // The log is created with AION's own topology, so it may be missing briefly.
+            // The log queue is created by another reconciler, so it may be missing briefly.
             bind(copyBinding(), actions);
         }
     }

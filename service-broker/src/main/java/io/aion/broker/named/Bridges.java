@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
  * The bridge queues of an instance with {@code traced: yes}. In its environment, each output queue is replaced by a
  * bridge in the same virtual host, which forwards messages to that queue and to the kanban log.
  *
- * @param names the bridge names, by environment variable
+ * @param names the new value of each environment variable whose queues are replaced by bridges
  * @param bridges the route of each bridge
  * @param untraced the outputs that can't be traced and are written directly, with the reason
  */
@@ -52,9 +52,10 @@ public record Bridges(
         SortedMap<QueueId, Traced> bridges = new TreeMap<>();
         SortedMap<QueueId, String> untraced = new TreeMap<>();
         boolean isOwn = host.get().equals(own.virtualHost());
+        // Registers the bridge for a target queue and returns its name. A target that gets no bridge keeps its name.
         UnaryOperator<String> bridged = target -> {
-            // AION's reserved queues get no bridge. Those named 'to.*' are logged anyway, and the others allow no extra
-            // bindings.
+            // AION's reserved queues get no bridge. Messages to the queues 'to.*' are logged anyway, and the other
+            // reserved queues allow no extra bindings.
             if (isOwn && Ownership.isReserved(target)) {
                 return target;
             }
@@ -88,7 +89,7 @@ public record Bridges(
         return expanded;
     }
 
-    /** Returns the virtual host, or empty if the URL is invalid or refers to another RabbitMQ. */
+    /** Returns the virtual host of the queues, or empty if their URL is invalid or refers to another RabbitMQ. */
     static Optional<String> virtualHost(OwnRabbit own, NamedQueues named) {
         return named.url().isEmpty()
                 ? Optional.of(own.virtualHost())

@@ -37,8 +37,10 @@ public final class DuplicateCounter {
     /** Commits the counts after all messages so far have been acknowledged. */
     public void commit() {
         uncommitted.forEach((fingerprint, count) -> committed.merge(fingerprint, count, Integer::sum));
+        // Clears the counts that were just merged.
         rollback();
         while (committed.size() > capacity) {
+            // Evict the oldest fingerprint.
             committed.remove(committed.keySet().iterator().next());
         }
     }

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans the objects to create in one virtual host for named queues: those that services.yml names in a microservice's
- * {@code env}. The pattern of AION's policy records which queues AION manages. Only a "plain" queue, a quorum queue
- * without custom arguments, can be among them.
+ * Plans the objects to create in one virtual host for named queues, the queues that services.yml names in a
+ * microservice's {@code env}. AION manages a queue by listing it in the pattern of a RabbitMQ policy. It manages only
+ * plain queues: quorum queues without custom arguments.
  */
 final class HostPlan {
 
@@ -49,6 +49,7 @@ final class HostPlan {
         this.host = observed.hosts().getOrDefault(name, Host.EMPTY);
     }
 
+    /** Returns the reason for each queue or bridge that can't be set up. */
     Map<QueueId, String> refused() {
         return refused;
     }
@@ -59,11 +60,11 @@ final class HostPlan {
 
     /**
      * Appends the actions for permissions, dead-lettering, the policy, the queues and the bridges, in that order. A
-     * bridge is a queue that logs and forwards a traced microservice's output. Also fills {@link #refused()} and
-     * {@link #readyBridges()}.
+     * bridge is a queue that logs and forwards a traced microservice's output. This method also fills
+     * {@link #refused()} and {@link #readyBridges()}.
      *
      * @param budgeted the size limit for each queue, derived from the disk budget that all named queues share; empty
-     *     keeps the current one
+     *     keeps the current limit
      */
     void addActions(List<NamedAction> actions, Optional<QueueSize> budgeted) {
         // Use the budgeted limit only if services.yml names this virtual host. Otherwise keep the current limit: the
@@ -82,7 +83,7 @@ final class HostPlan {
         List<String> missing = wanted.stream()
                 .filter(queue -> !host.queues().containsKey(queue))
                 .toList();
-        // AION's own virtual host (isOwn) already has a dead-letter queue.
+        // AION's own virtual host already has a dead-letter queue.
         boolean needsDeadQueue = !desired.isOwn(name) && (!covered.isEmpty() || wanted.contains(Names.DEAD));
         if (needsDeadQueue || updatePolicy || !covered.isEmpty() || !wanted.isEmpty() || bridges.isNeeded()) {
             planPermissions(actions);
@@ -107,8 +108,8 @@ final class HostPlan {
     }
 
     /**
-     * Grants AION's management user ({@code self}) the permission to declare objects here, and its AMQP user
-     * ({@code worker}) the permission to read and resend from AION's queues.
+     * Grants AION's management user the permission to declare objects here, and AION's AMQP user the permission to read
+     * and resend from AION's queues.
      */
     private void planPermissions(List<NamedAction> actions) {
         UserAccess self = new UserAccess(observed.self(), name);
@@ -125,7 +126,10 @@ final class HostPlan {
         }
     }
 
-    /** Returns the queues that services.yml names in this virtual host, except those with reserved names. */
+    /**
+     * Returns the queues that services.yml names in this virtual host, except those with reserved names. Records a
+     * conflict for a reserved name, unless it is that of one of AION's existing queues.
+     */
     private SortedSet<String> desiredQueues() {
         SortedSet<String> wanted = new TreeSet<>();
         desired.queues().keySet().stream()
@@ -145,8 +149,8 @@ final class HostPlan {
     }
 
     /**
-     * Returns the queues that AION's policy should cover: those it has created or will create, and existing ones
-     * without a policy.
+     * Returns the queues that AION's policy should list: the plain queues that it lists already, and the desired queues
+     * that are missing, or are plain and have no other policy. Queues that do not fit into the pattern are left out.
      */
     private SortedSet<String> covered(SortedSet<String> wanted) {
         SortedSet<String> recorded = host.recorded();
@@ -195,7 +199,8 @@ final class HostPlan {
             actions.add(new NamedAction.MakeQueue(new QueueId(name, Names.DEAD)));
         }
         if (!type.equals(FANOUT)) {
-            // Dead-lettering is at-least-once, so failed messages then stay in their queue instead of being lost.
+            // The wrong exchange loses nothing: dead-lettering is at-least-once, so failed messages stay in their
+            // queue.
             refused.put(
                     new QueueId(name, Names.DEAD),
                     "the exchange 'dead' exists as " + type

@@ -3,12 +3,12 @@ package io.aion.broker.named;
 import io.aion.broker.topology.Policy;
 
 /**
- * An action that creates a RabbitMQ object for programs that use AMQP directly and name their queues under {@code env}
- * in services.yml. No action changes or deletes objects that others have created.
+ * An action that sets up RabbitMQ for named queues. A program that uses AMQP directly names these queues under
+ * {@code env} in services.yml. No action changes or deletes objects that others have created.
  */
 public sealed interface NamedAction {
 
-    /** Returns the affected virtual host, or an empty string for a user. */
+    /** Returns the affected virtual host, or an empty string if the action creates a user. */
     String virtualHost();
 
     record MakeVirtualHost(String virtualHost) implements NamedAction {}
@@ -37,8 +37,8 @@ public sealed interface NamedAction {
     record PutPolicy(String virtualHost, Policy policy) implements NamedAction {}
 
     /**
-     * Creates the exchange {@code dead} for dead letters, or {@code traced}, which delivers a message to its queue and
-     * a copy to the kanban log.
+     * Creates one of two exchanges. {@code dead} receives dead letters. {@code traced} delivers a message to its queue,
+     * and a copy to the kanban log.
      */
     record MakeExchange(String virtualHost, String name, String type) implements NamedAction {}
 

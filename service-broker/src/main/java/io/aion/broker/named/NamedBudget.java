@@ -5,14 +5,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage budget that the queues named in services.yml share, including the bridge queues that forward to them.
+ * The disk space that is shared by the queues named in services.yml, and by the helper queues (bridges) that forward to
+ * them.
  *
- * <p>RabbitMQ can limit only individual queues. Each queue may therefore use the whole budget, and once the total
- * reaches it, every queue's limit drops to a small reserve. Queues with a backlog then reject messages, while queues
- * with a working consumer continue.
+ * <p>RabbitMQ can limit only individual queues. Each queue may therefore use the whole budget. Once their total size
+ * reaches the budget, every queue's limit drops to a small reserve. Queues with a backlog then reject messages, while
+ * queues with a working consumer continue.
  *
  * @param used the total size of the queues
- * @param bytes their share of the disk budget for store and forward
+ * @param bytes the budget, which is the queues' share of the disk space for buffering messages
  * @param reserveBytes the size that each queue may always reach
  */
 public record NamedBudget(QueueSize used, long bytes, long reserveBytes) {
@@ -36,19 +37,24 @@ public record NamedBudget(QueueSize used, long bytes, long reserveBytes) {
         return size.reaches(REOPEN_RATIO, limit);
     }
 
-    /** Returns whether a queue is long enough to be reported as a backlog: half of the reserve. */
+    /** Returns whether a queue is long enough to be reported as a backlog, which it is from half of the reserve on. */
     public boolean isBacklog(QueueSize size) {
         return size.reaches(0.5, new QueueSize(reserveBytes, RESERVE_MESSAGES));
     }
 
-    /** Returns the limit for each queue, given the current one. */
+    /** Returns the new limit for each queue, given the current limit. */
     public QueueSize limit(QueueSize current) {
         return new QueueSize(
                 limit(used.bytes(), bytes, reserveBytes, current.bytes()),
                 limit(used.messages(), MAX_MESSAGES, RESERVE_MESSAGES, current.messages()));
     }
 
-    /** Returns the hours until the budget is used up, or null if the queues have not grown since they held {@code earlier}. */
+    /**
+     * Returns the hours until the budget is used up at the recent rate of growth, or null if the queues have not grown.
+     *
+     * @param earlier the total size of the queues at an earlier time
+     * @param elapsed the time since then
+     */
     public @Nullable Double hoursLeft(QueueSize earlier, Duration elapsed) {
         double periods = Math.min(
                 periodsLeft(used.bytes(), earlier.bytes(), Math.max(bytes, reserveBytes)),
@@ -66,7 +72,7 @@ public record NamedBudget(QueueSize used, long bytes, long reserveBytes) {
     }
 
     private static long limit(long used, long budget, long reserve, long current) {
-        // Once lowered, the limit stays low until the use falls clearly below the budget, so that it does not flap.
+        // Once lowered, the limit stays low until the usage falls clearly below the budget, so that it does not flap.
         if (used >= (current == reserve ? REOPEN_RATIO * budget : budget)) {
             return reserve;
         }

@@ -6,9 +6,9 @@ import java.util.Optional;
 /**
  * The load of a queue, from RabbitMQ's latest statistics.
  *
- * @param size its content, including messages that wait to be dead-lettered
- * @param limit the limit that AION has set from the {@link NamedBudget}; empty for any other queue
- * @param read whether a program consumes or polls it
+ * @param size the queue's size, including messages that wait to be dead-lettered
+ * @param limit the size limit that AION has set from the {@link NamedBudget}; empty if AION has set none
+ * @param read whether a program consumes or polls the queue
  */
 public record NamedLoad(QueueSize size, Optional<QueueSize> limit, boolean read) {
 

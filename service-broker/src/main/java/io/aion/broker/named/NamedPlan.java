@@ -33,17 +33,17 @@ public record NamedPlan(List<NamedAction> actions, SortedMap<QueueId, String> re
     }
 
     /**
-     * Plans the next actions, which are empty if nothing is left to do.
+     * Plans the next actions. The plan has none if nothing is left to do.
      *
-     * @param limit the size limit for each named queue and bridge; empty keeps the current one
+     * @param limit the size limit for each named queue and bridge; empty keeps the current limit
      */
     public static NamedPlan plan(
             NamedTopology desired, ObservedNamedTopology observed, TopologyLimits limits, Optional<QueueSize> limit) {
         List<NamedAction> actions = new ArrayList<>();
         SortedMap<QueueId, String> refused = new TreeMap<>();
         SortedSet<QueueId> standing = new TreeSet<>();
-        // Missing virtual hosts are created, except AION's own. That one is created elsewhere, and skipped until it
-        // exists.
+        // Create the missing virtual hosts, except AION's own. TopologyReconciler creates that one, and this plan skips
+        // it until it exists.
         Set<String> hosts = new TreeSet<>(desired.virtualHosts());
         hosts.addAll(observed.hosts().keySet());
         for (String host : hosts) {
@@ -83,8 +83,8 @@ public record NamedPlan(List<NamedAction> actions, SortedMap<QueueId, String> re
                 actions.add(new NamedAction.Permit(access, Rights.USER));
             }
         }
-        // Let the microservices' user read the named queues in AION's virtual host, unless its permissions were
-        // customized.
+        // Let the user that all microservices share read the named queues in AION's virtual host, unless someone has
+        // customized its permissions.
         UserAccess own = new UserAccess(desired.own().user(), desired.own().virtualHost());
         Rights current = observed.rights().get(own);
         Rights wanted = Rights.ofMicroservices(desired.ownReads());
@@ -93,7 +93,9 @@ public record NamedPlan(List<NamedAction> actions, SortedMap<QueueId, String> re
         }
     }
 
-    /** Returns why the configured users can't access a queue, whether or not it exists. */
+    /**
+     * Returns why the configured users can't access a queue, or empty if they can. The queue does not have to exist.
+     */
     private static Optional<String> accessError(
             NamedTopology desired, ObservedNamedTopology observed, QueueId id, QueueUsers clients) {
         Optional<String> fault = desired.faultOf(clients);

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue that services.yml names, or used to name. A queue with a writer and a reader forms an edge of the pipeline.
+ * A queue that services.yml names or used to name, as the HTTP API shows it. A queue with a writer and a reader
+ * connects two microservices.
  *
  * @param virtualHost its virtual host; empty if unknown
  * @param queue its name
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param publishRate incoming messages per second, according to RabbitMQ
  * @param deliverRate delivered messages per second, according to RabbitMQ
  * @param state {@code ok}, {@code unread}, {@code unused}, {@code elsewhere}, {@code bridge}, {@code full} or
- *     {@code fault}
+ *     {@code fault} (the queue can't be used as configured)
  * @param reason the explanation of {@code fault}, {@code full} or {@code elsewhere}; otherwise empty
  */
 public record NamedQueueView(
@@ -66,7 +67,7 @@ public record NamedQueueView(
     /**
      * Returns the queues that services.yml names, followed by those that it used to name.
      *
-     * @param refused the known faults, by queue
+     * @param refused the reason for each queue that can't be created or used as configured
      */
     public static List<NamedQueueView> of(
             NamedTopology desired, ObservedNamedTopology observed, Map<QueueId, String> refused) {
@@ -75,6 +76,7 @@ public record NamedQueueView(
             String fault = refused.getOrDefault(id, "");
             boolean exists = find(observed, id) != null;
             String reason = !fault.isEmpty() || exists ? fault : "it does not exist yet";
+            // A queue that has no fault but is missing is reported as a fault too.
             views.add(view(
                     id,
                     users,
@@ -112,6 +114,7 @@ public record NamedQueueView(
         return views;
     }
 
+    /** Creates one view. Its statistics are null if {@code observed} is null or lacks the queue. */
     private static NamedQueueView view(
             QueueId id, QueueUsers users, @Nullable ObservedNamedTopology observed, String state, String reason) {
         QueueInfo actual = observed == null ? null : find(observed, id);

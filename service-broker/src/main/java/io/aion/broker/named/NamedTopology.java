@@ -20,11 +20,11 @@ import java.util.function.BiFunction;
  * The RabbitMQ queues, users and virtual hosts that services.yml names in the {@code env} of microservices.
  *
  * @param own this device's RabbitMQ
- * @param queues the queues on it, with their readers and writers
+ * @param queues the queues on that RabbitMQ, with their readers and writers
  * @param passwords the passwords from each {@code RABBITMQ_URL}, by user
  * @param access the virtual hosts that each user needs access to
  * @param faults the users that can't be created, with the reason
- * @param ownReads the queues in AION's virtual host that the microservices' user reads
+ * @param ownReads the queues in AION's virtual host that microservices read as AION's default user
  * @param bridges the helper queues to which microservices with {@code traced: yes} publish. RabbitMQ forwards each
  *     message from there to its target queue and to AION's kanban log
  * @param origins each instance's input queue ({@code QUEUE_ORIGIN}), in file order
@@ -77,7 +77,10 @@ public record NamedTopology(
         return hosts;
     }
 
-    /** Returns the first microservice that reads this queue or the target of this bridge, or else {@code queue NAME}. */
+    /**
+     * Returns the name of the first microservice that reads a queue. For a bridge, the readers of its target count.
+     * Without a reader, returns the text {@code queue NAME}.
+     */
     public String receiver(QueueId id) {
         String name = bridges.get(id) instanceof Traced bridge ? bridge.target() : id.name();
         SortedSet<String> readers = queues.getOrDefault(new QueueId(id.virtualHost(), name), QueueUsers.NOBODY)
@@ -106,7 +109,7 @@ public record NamedTopology(
         return Traced.copies(own.virtualHost());
     }
 
-    /** Returns why one of a queue's users can't be created, if that is the case. */
+    /** Returns why one of a queue's users can't be created, or empty if all can. */
     Optional<String> faultOf(QueueUsers users) {
         return users.users().stream()
                 .filter(faults::containsKey)

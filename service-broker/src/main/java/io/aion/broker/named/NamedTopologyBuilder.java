@@ -71,6 +71,7 @@ final class NamedTopologyBuilder {
                     addBridges(service, Bridges.of(own, service, number, all));
                 }
                 case InstanceEnv.Unknown(String reason) -> {
+                    // Without the environment, the virtual host is unknown.
                     NamedQueues.of(service).ifPresent(named -> skip(service.name(), named, "", false, reason));
                     return;
                 }
@@ -144,10 +145,7 @@ final class NamedTopologyBuilder {
                         new QueueId(virtualHost, queue), QueueUsers.writer(service, user), QueueUsers::merge));
     }
 
-    /**
-     * Records that AION will not create a microservice's queues. {@code elsewhere} means that they are on another
-     * RabbitMQ.
-     */
+    /** Records that AION will not create a microservice's queues. */
     private void skip(String service, NamedQueues named, String virtualHost, boolean elsewhere, String reason) {
         for (String queue : named.read()) {
             skip(new QueueId(virtualHost, queue), QueueUsers.reader(service, ""), elsewhere, reason);

@@ -28,6 +28,7 @@ record NamedUrl(String host, String user, String password, String virtualHost) {
             int at = authority.lastIndexOf('@');
             String[] login =
                     at < 0 ? new String[] {""} : authority.substring(0, at).split(":", 2);
+            // Strip the port.
             String host = authority.substring(at + 1).replaceFirst(":\\d*$", "");
             return host.isEmpty()
                     ? Optional.empty()

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
  * The observed RabbitMQ objects that matter for the queues that services.yml names in {@code env}.
  *
  * <p>AION logs the messages of a microservice with {@code traced: yes}. That microservice writes to bridge queues,
- * which forward each message through the exchange {@code traced} to its real queue, with a copy for the kanban log.
- * {@code dead} is the name of the dead-letter exchange and its queue.
+ * which forward each message through the exchange "traced" to its real queue, with a copy for the kanban log.
+ * "dead" is the name of the dead-letter exchange and its queue.
  *
  * @param self AION's user for the management API
  * @param worker AION's user for AMQP, which is often the same
- * @param virtualHosts all virtual hosts
- * @param users all users
+ * @param virtualHosts the names of all virtual hosts
+ * @param users the stored password of each user, by name
  * @param rights the permissions of each user in each virtual host
- * @param hosts the details of the virtual hosts that concern AION
+ * @param hosts the details of the virtual hosts in which AION manages or needs named queues
  */
 public record ObservedNamedTopology(
         String self,
@@ -47,8 +47,8 @@ public record ObservedNamedTopology(
     }
 
     /**
-     * Returns the desired or previously known virtual hosts that have a {@code dead} queue managed by AION, except
-     * AION's own.
+     * Returns the virtual hosts in which AION manages a "dead" queue, except AION's own. Only the desired hosts
+     * and those in {@code before} count.
      */
     public Set<String> hostsWithDeadQueue(NamedTopology desired, Set<String> before) {
         return hosts.entrySet().stream()
@@ -62,10 +62,10 @@ public record ObservedNamedTopology(
     /**
      * The observed state of a virtual host.
      *
-     * @param deadExchange the type of the exchange {@code dead}, if it exists
-     * @param deadBound whether the queue {@code dead} is bound to it
-     * @param tracedExchange the type of the exchange {@code traced}, if it exists
-     * @param traced the bindings of that exchange
+     * @param deadExchange the type of the exchange "dead", if it exists
+     * @param deadBound whether the queue "dead" is bound to the exchange "dead"
+     * @param tracedExchange the type of the exchange "traced", if it exists
+     * @param traced the bindings of the exchange "traced"
      * @param queues the queues by name
      * @param policies the policies by name
      */
@@ -92,14 +92,12 @@ public record ObservedNamedTopology(
             return recorded(Policy.NAMED);
         }
 
-        /**
-         * Returns the bridges (queues that forward and log a traced microservice's output) that AION has created, as
-         * recorded in their policy's pattern.
-         */
+        /** Returns the bridges that AION has created, as recorded in their policy's pattern. */
         SortedSet<String> recordedBridges() {
             return recorded(NamedPolicies.BRIDGES);
         }
 
+        /** Returns the queues that the pattern of a policy lists. */
         private SortedSet<String> recorded(String name) {
             Policy policy = policies.get(name);
             return QueueNames.names(policy == null ? "" : policy.pattern());
@@ -132,9 +130,9 @@ public record ObservedNamedTopology(
     /**
      * The observed state of a queue.
      *
-     * @param plain whether it is a quorum queue without custom arguments. Only then is AION's policy safe, because a
-     *     limit combined with a custom argument may drop messages. RabbitMQ 4 also applies a policy with a delivery
-     *     limit to quorum queues only
+     * @param plain whether it is a quorum queue without custom arguments. AION applies its policy only to such queues,
+     *     because its size limit combined with a custom argument may drop messages. Besides, the policy sets a delivery
+     *     limit, and RabbitMQ 4 applies such a policy only to quorum queues
      * @param policy the effective policy, or empty
      * @param messages the number of messages, if RabbitMQ has counted them
      * @param consumers the number of consumers

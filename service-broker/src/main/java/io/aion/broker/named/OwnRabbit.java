@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param host the host of {@code aion.rabbitmq.url}
  * @param virtualHost AION's own virtual host
- * @param user the microservices' user in that virtual host
+ * @param user the user that the microservices share in that virtual host
  */
 public record OwnRabbit(String host, String virtualHost, String user) {
 

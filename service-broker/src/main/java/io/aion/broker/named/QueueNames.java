@@ -30,9 +30,11 @@ final class QueueNames {
             return names;
         }
         names.addAll(split(pattern.substring(BEGIN.length(), pattern.length() - END.length())));
+        // Accept the names only if they yield the same pattern again.
         return pattern(names).equals(pattern) ? names : new TreeSet<>();
     }
 
+    /** Splits at each unescaped {@code |}, and removes the backslashes that escape characters. */
     private static List<String> split(String alternatives) {
         List<String> names = new ArrayList<>();
         StringBuilder name = new StringBuilder();

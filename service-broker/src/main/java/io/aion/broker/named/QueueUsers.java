@@ -55,6 +55,7 @@ public record QueueUsers(
         return Collections.emptySortedSet();
     }
 
+    /** Returns a set with this name, or an empty set if the name is empty. */
     private static SortedSet<String> setOf(String name) {
         return name.isEmpty() ? none() : new TreeSet<>(Set.of(name));
     }

@@ -18,9 +18,9 @@ public record Rights(String configure, String write, String read) {
     /** The permissions of a user named in services.yml, which may read and write but not declare. */
     public static final Rights USER = new Rights("^$", ".*", ".*");
     /**
-     * The objects that AION needs to read: the dead-letter queue, the queue that collects log copies of the messages
-     * that microservices send to queues of their own choice ({@link Traced}), and the exchanges of both, because
-     * binding requires read permission.
+     * Matches the objects that AION needs to read. These are the dead-letter queue, and the queue that collects copies
+     * of {@linkplain Traced traced} messages for the log. The exchanges of both queues are included, because binding to
+     * an exchange requires read permission on it.
      */
     private static final String AION_OBJECTS = "^(" + Names.DEAD + "|" + Traced.EXCHANGE + "(\\.[^.]+)?)$";
     /** The permissions of AION's management user in virtual hosts where it declares and binds queues. */
@@ -35,14 +35,19 @@ public record Rights(String configure, String write, String read) {
      */
     public static final Rights AMQP_USER = new Rights("^$", "^amq\\.default$", AION_OBJECTS);
 
+    /** Matches the input queues of instances, such as {@code before.camera.001}. */
     private static final String INSTANCE_QUEUES = "^" + prefix(Names.BEFORE_PREFIX) + "[^.]+\\.[0-9]+$";
 
     /**
-     * Returns the permissions of microservices in AION's virtual host. They consume the queues of instances, and
-     * publish to the output and input exchanges of services ({@code after.*} and {@code before.*}). They may also
-     * publish to {@code dead} (for kanban that they fail to handle), to {@code route.*} (for transient kanban, which
-     * bypass the log stream), and to the default exchange, because the clients of AION's predecessor aion-core address
-     * queues by name.
+     * Returns the permissions of microservices in AION's virtual host. Microservices may consume the queues of
+     * instances. They may publish to:
+     *
+     * <ul>
+     *   <li>the output and input exchanges of services, {@code after.*} and {@code before.*}
+     *   <li>{@code dead}, for kanban that they fail to handle
+     *   <li>{@code route.*}, for transient kanban, which are not logged
+     *   <li>the default exchange, because the clients of AION's predecessor aion-core address queues by name
+     * </ul>
      *
      * @param named the queues that they may consume in addition to the instance queues
      */
@@ -75,7 +80,7 @@ public record Rights(String configure, String write, String read) {
         try {
             return Pattern.compile(expression).matcher(name).find();
         } catch (PatternSyntaxException e) {
-            return true; // RabbitMQ's regex dialect differs from Java's, so report no fault
+            return true; // RabbitMQ's regex dialect differs from Java's, so assume a match
         }
     }
 

@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Opens and closes the RabbitMQ routes for batches, which carry many kanban (messages) in one AMQP message. A sender
- * can use batches only while its route has a certain binding, the gate. Otherwise it publishes each kanban singly.
+ * Opens and closes the RabbitMQ routes for batches, which carry many kanban in one AMQP message. A sender can use
+ * batches only while its route has a certain binding, the gate. Otherwise it publishes each kanban singly.
  *
- * <p>{@link BatchPlan} decides on the actions. This class supplies its observations and executes the actions. It is
- * used only by the topology thread, except where noted.
+ * <p>{@link BatchPlan} decides on the actions. This class gives the plan the observed state, and executes the actions.
+ * Only the topology thread uses this class, except where noted.
  */
 public final class BatchGates {
     /**
@@ -31,7 +31,7 @@ public final class BatchGates {
 
     /**
      * A queue that is stalled for this long gets no batches. A healthy consumer may acknowledge only every 7 s, as
-     * rules do, and RabbitMQ reports that up to 5 s later.
+     * AION's built-in rules do, and RabbitMQ reports an acknowledgement up to 5 s later.
      */
     private static final Duration STALLED = Duration.ofSeconds(20);
 
@@ -45,7 +45,8 @@ public final class BatchGates {
     private final UpgradeFiles upgrades;
     private volatile Optional<Set<String>> marked = Optional.empty();
     /**
-     * When a route for batches was last closed. The first observation counts too, because earlier closings are unknown.
+     * When a route for batches was last closed. Starts as the time of the first observation, because a route may have
+     * been closed just before it.
      */
     private Instant closedAt = Instant.MAX;
 
@@ -97,10 +98,12 @@ public final class BatchGates {
     }
 
     /**
-     * Returns whether a receiver's queue or a sender's exchange allows batches. A queue needs a consumer that keeps up.
-     * Any other name is taken as an exchange. It must have no user's binding with arguments, because the plan does not
-     * see such bindings and batches would bypass them. Also, every AION version that an upgrade may fall back to must
-     * be able to read batches.
+     * Returns whether a receiver's queue or a sender's exchange allows batches.
+     *
+     * <p>A queue needs a consumer that keeps up. A name that is not a known queue is taken as an exchange. An exchange
+     * must not have a binding with arguments. Only users create such bindings, and batches would bypass them, because
+     * the plan does not see them. In addition, every AION version to which an upgrade may roll back must be able to
+     * read batches.
      */
     private boolean isUsable(String name, Instant now) {
         return observer.loads().get(name) instanceof QueueLoad load

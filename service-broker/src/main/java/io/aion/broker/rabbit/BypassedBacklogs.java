@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
  * Handles the backlogs that would delay a change of services.yml for too long.
  *
  * <p>Before AION changes a route, it normally waits until the microservices on the old path have finished their queued
- * kanban, so that none skips or repeats a step. It can't wait for a microservice that is stalled, or whose backlog has
- * overflowed (spilled) into a disk buffer. This class moves stalled backlogs to the dead-letter queue, {@code dead},
- * and notifies the operator.
+ * kanban, so that no kanban skips or repeats a step. It can't wait for a microservice that is stalled, or whose backlog
+ * has overflowed (spilled) into a disk buffer. This class moves stalled backlogs to the dead-letter queue,
+ * {@code dead}, and notifies the operator.
  */
 public final class BypassedBacklogs {
 
@@ -27,8 +27,9 @@ public final class BypassedBacklogs {
     /** Moves a microservice's backlog to {@code dead}. */
     public interface Emptier {
         /**
-         * Starts the move and returns once the microservice receives no more kanban. The latch opens when the new
-         * routes are in effect.
+         * Starts the move, and returns once the microservice receives no more kanban.
+         *
+         * @param switched opens when the new routes are in effect
          */
         void begin(String service, CountDownLatch switched) throws InterruptedException;
     }
@@ -42,19 +43,19 @@ public final class BypassedBacklogs {
         this.notices = notices;
     }
 
-    /** Replaces the list of instances that are stuck or report an outage. Thread-safe. */
+    /** Replaces the list of queues whose instance is stuck or reports an outage. Ignores empty queues. Thread-safe. */
     public void setStuck(List<StuckQueue> queues) {
         stuck = queues.stream().filter(queue -> queue.waiting() > 0).toList();
     }
 
-    /** Sets the emptier. Without one, a stalled backlog stays in its queue. */
+    /** Sets the mover. Without one, a stalled backlog stays in its queue. */
     public void setEmptier(Emptier value) {
         emptier = value;
     }
 
     /**
-     * Returns the microservices that will not finish their backlog soon, because they are stalled or it has spilled to
-     * disk.
+     * Returns the microservices that will not finish their backlog soon, because they are stalled or the backlog has
+     * spilled to disk.
      */
     Map<String, Backlog> backlogs(HoldPlan plan) {
         Map<String, Backlog> all = new HashMap<>();

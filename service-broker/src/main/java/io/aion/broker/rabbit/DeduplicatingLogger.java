@@ -23,6 +23,9 @@ final class DeduplicatingLogger {
         this.prefix = prefix;
     }
 
+    /**
+     * Sets the current warnings, and logs those that the previous call did not have. An empty collection clears them.
+     */
     void warn(Collection<String> reasons) {
         reasons.stream()
                 .filter(reason -> !logged.contains(reason))

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
  * bodies in temporary files if necessary, so that large prefetched messages do not fill the heap.
  */
 final class DeliveryBuffer {
+    /** A batch ends with the delivery that reaches this size. */
     private static final int BATCH_BYTES = 1 << 20;
 
     private record SpooledDelivery(Envelope envelope, AMQP.BasicProperties properties, Spool.Body body) {}
@@ -37,7 +38,7 @@ final class DeliveryBuffer {
         return waiting.isEmpty();
     }
 
-    /** Returns the next batch in order, or an empty list if nothing arrives within the wait. */
+    /** Returns the next batch of deliveries in order, or an empty list if nothing arrives within the timeout. */
     List<Delivery> next(Duration wait) throws InterruptedException {
         return next(wait, Integer.MAX_VALUE);
     }
@@ -51,8 +52,9 @@ final class DeliveryBuffer {
             byte[] body = next.body().take();
             batch.add(new Delivery(next.envelope(), next.properties(), body));
             bytes += body.length;
-            // Stop after a ReadingBatch, a single message that holds many kanban. If the caller's move fails, it sends
-            // the whole list again, and a receiver remembers only a limited number of IDs to detect duplicates.
+            // A ReadingBatch, a single message that holds many kanban, ends the list. If the caller fails to move the
+            // list, it sends all of it again. The list must therefore stay short, because a receiver remembers only a
+            // limited number of IDs to detect duplicates.
             next = bytes < BATCH_BYTES && !ReadingBatch.is(next.properties()) && batch.size() < maxCount
                     ? waiting.poll()
                     : null;

@@ -47,8 +47,9 @@ public final class KanbanMover {
     private static final int BATCH = 64;
 
     /**
-     * The highest prefetch of any consumer. A quorum queue puts requeued kanban behind those requeued earlier, so to
-     * keep the order a move must fetch all that the previous consumer requeued.
+     * The highest prefetch count of any consumer. A move must fetch all kanban that the previous consumer requeued.
+     * Otherwise the order would change, because a quorum queue puts requeued kanban behind those that were requeued
+     * earlier.
      */
     private static final int PREFETCH = 2_000;
 
@@ -88,7 +89,8 @@ public final class KanbanMover {
         }
 
         /**
-         * Returns whether to keep waiting after the confirms have timed out. If not, the last batch may be duplicated.
+         * Returns whether to keep waiting after the confirms have timed out. If the move gives up, the last batch may
+         * be duplicated.
          */
         default boolean keepsWaiting() {
             return false;
@@ -112,8 +114,8 @@ public final class KanbanMover {
      * The result of a move.
      *
      * @param count the number of kanban moved
-     * @param trouble why kanban are left; empty if the queue was left to its consumer, or is empty apart from new
-     *     arrivals
+     * @param trouble why the move is incomplete. An empty string means that only new arrivals remain, or that the queue
+     *     was skipped because it has a consumer
      */
     public record MoveResult(int count, String trouble) {}
 
@@ -218,8 +220,8 @@ public final class KanbanMover {
             }
             channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
             if (messages < prefetched) {
-                // The time limit starts after the first prefetch, which leaves time for arrivals while the bypass
-                // opens.
+                // Start the time limit only after the first prefetch has been moved. That leaves time for the kanban
+                // that arrive while the bypass opens.
                 deadline = System.nanoTime() + timeLimit.toNanos();
             }
             messages += batch.size();
@@ -278,8 +280,8 @@ public final class KanbanMover {
         }
 
         /**
-         * Waits for the given number of deliveries, or until none arrives for a second, and returns how many arrived. A
-         * publisher confirm would otherwise queue behind them and could time out.
+         * Waits for the given number of deliveries, or until none arrives for a second, and returns how many arrived.
+         * Without this wait, a publisher confirm would queue behind the deliveries and could time out.
          */
         private int await(int kanban) throws InterruptedException {
             int arrived = 0;
@@ -292,7 +294,7 @@ public final class KanbanMover {
         @Override
         public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
             Map<String, Object> headers = headers(properties);
-            // Only the input queue of an instance has a number above 0.
+            // Only the input queue of an instance has an instance number above 0.
             if (envelope.isRedeliver() && Names.instanceOf(queue).number() > 0) {
                 headers.putIfAbsent(DELIVERED_IN, queue);
             }
@@ -313,6 +315,7 @@ public final class KanbanMover {
         for (Delivery delivery : batch) {
             if (to.target(delivery.getEnvelope()).orElse(null) instanceof Target(String exchange, String key)) {
                 for (Delivery kanban : ReadingBatch.unpack(delivery)) {
+                    // Publish as mandatory, so that RabbitMQ returns a message that reaches no queue.
                     channel.basicPublish(exchange, key, true, properties(kanban.getProperties(), to), kanban.getBody());
                 }
             }
@@ -333,8 +336,8 @@ public final class KanbanMover {
     }
 
     /**
-     * Copies the properties, except those that RabbitMQ would act on again: CC and BCC keys, the user ID, the delivery
-     * counts, and the expiration, which would remove the kanban from {@code dead}.
+     * Copies the properties for a persistent message. Omits those that RabbitMQ would act on again: CC and BCC keys,
+     * the user ID, the delivery counts, and the expiration, which would remove the kanban from the dead-letter queue.
      */
     static AMQP.BasicProperties properties(AMQP.BasicProperties properties, Destination to) {
         Map<String, Object> headers = headers(properties);

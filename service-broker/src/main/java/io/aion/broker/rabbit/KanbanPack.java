@@ -16,8 +16,8 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Packs many kanban into one message, because a quorum queue needs memory for each message. The body is gzipped and
- * contains the count, followed by each kanban's length-prefixed AMQP content header and body. Packs survive upgrades,
- * so this format must stay readable.
+ * contains the count, followed by each kanban's length-prefixed AMQP content header and body. Packs stay in their queue
+ * across upgrades, so newer versions must be able to read this format.
  */
 final class KanbanPack {
     static final AMQP.BasicProperties PROPERTIES = new AMQP.BasicProperties.Builder()

@@ -17,7 +17,7 @@ final class LeaderlessQueues {
 
     private final Set<String> failed = new HashSet<>();
 
-    /** Records that the declaration of a missing queue has failed. */
+    /** Records the failed declaration of a missing queue, if the failure is an internal error of RabbitMQ. */
     void recordFailure(String queue, Exception failure) {
         if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof ShutdownSignalException signal
                 && signal.getReason() instanceof AMQP.Connection.Close close

@@ -19,13 +19,13 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Relays an instance's kanban to the queue that it names in {@code env}. Only the metadata is sent, because such a
- * program expects plain JSON.
+ * Relays an instance's kanban to the input queue that its microservice names in {@code env}. Only the metadata is sent,
+ * because a program that reads such a queue expects plain JSON.
  *
- * @param source the instance's kanban queue
+ * @param source the queue to which AION routes the instance's kanban
  * @param targetHost the virtual host of the named queue
  * @param target the named queue
- * @param open whether kanban may be relayed now
+ * @param open tests whether kanban may be relayed now
  */
 record MetadataRoute(QueueId source, String targetHost, String target, BooleanSupplier open)
         implements QueueRelay.Route {
@@ -44,6 +44,7 @@ record MetadataRoute(QueueId source, String targetHost, String target, BooleanSu
                 .headers(trace.isEmpty() ? Map.of() : Map.of(TrailHeaders.TRACEPARENT, trace))
                 .build();
         try {
+            // Decode with exact numbers, so that decimals pass unchanged.
             var kanban = KanbanCodec.decode(original.getContentType(), delivery.getBody(), KanbanLimits.GRPC, true)
                     .kanban();
             return Optional.of(

@@ -24,10 +24,10 @@ final class MicroserviceUser {
     private final String amqpAddr;
 
     /**
-     * Creates the maintainer.
+     * Creates an instance. Nothing changes on RabbitMQ before {@link #ensure}.
      *
-     * @param amqpAddr the {@code host:port} at which microservices reach RabbitMQ, or empty for the service broker's
-     *     address
+     * @param amqpAddr the {@code host:port} at which microservices reach RabbitMQ, or empty to use the same as the
+     *     service broker
      */
     MicroserviceUser(ManagementApi api, VirtualHostAddress address, Path passwordFile, String amqpAddr) {
         this.api = api;
@@ -36,13 +36,16 @@ final class MicroserviceUser {
         this.amqpAddr = amqpAddr;
     }
 
-    /** Creates the user or resets its password and permissions, and returns its AMQP URL. */
+    /**
+     * Creates the user or resets its password, and returns its AMQP URL. Also resets missing or customized permissions.
+     */
     String ensure() throws IOException, InterruptedException {
         String name = name(address.virtualHost());
         String password = password();
         api.put("/users/" + ManagementApi.segment(name), Map.of("password", password, "tags", ""));
         String path = Permissions.path(new UserAccess(name, address.virtualHost()));
-        // Keep valid permissions, because they may include named queues that are managed elsewhere.
+        // Keep the permissions if they are AION's. NamedQueuesReconciler may have added read access to queues that
+        // services.yml names, and a reset would remove that access.
         if (!Permissions.read(api, path).filter(Rights::ofMicroservices).isPresent()) {
             api.put(path, Permissions.body(Rights.ofMicroservices(List.of())));
         }
@@ -56,7 +59,8 @@ final class MicroserviceUser {
 
     /** Returns the stored password, which running microservices still use, or generates one. */
     private String password() throws IOException {
-        // trim() also removes the NUL bytes that a power cut may leave. Such a password was never in use.
+        // A power cut during the first write may leave only NUL bytes, which trim() removes. No microservice has got
+        // that password, so a new one is safe.
         String stored =
                 Files.exists(passwordFile) ? Files.readString(passwordFile).trim() : "";
         if (!stored.isEmpty()) {

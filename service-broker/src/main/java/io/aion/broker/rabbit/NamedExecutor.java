@@ -33,7 +33,7 @@ final class NamedExecutor {
      */
     record Outcome(int done, List<Failed> failed) {}
 
-    /** An action that RabbitMQ refused, with its reason. */
+    /** An action that RabbitMQ rejected, with the reason. */
     record Failed(NamedAction action, String reason) {}
 
     /**

@@ -91,8 +91,9 @@ final class NamedObserver {
     }
 
     /**
-     * Returns the load of each queue in these virtual hosts. Queues without statistics yet are added to
-     * {@code uncounted} instead.
+     * Returns the load of each queue in these virtual hosts.
+     *
+     * @param uncounted receives the queues for which RabbitMQ has no statistics yet; they are missing from the result
      */
     Map<QueueId, NamedLoad> loads(Set<String> hosts, Set<QueueId> uncounted) throws IOException, InterruptedException {
         Map<QueueId, NamedLoad> loads = new TreeMap<>();
@@ -145,7 +146,7 @@ final class NamedObserver {
     }
 
     /**
-     * Returns whether the microservices' user still has a read permission for a named queue, which may have to be
+     * Returns whether the microservices' shared user may still read a named queue. That permission may have to be
      * revoked.
      */
     private boolean hasNamedReadPermission() throws IOException, InterruptedException {

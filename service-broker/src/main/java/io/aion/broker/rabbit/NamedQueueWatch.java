@@ -24,12 +24,15 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
- * Polls the sizes of the named queues, which programs use directly and services.yml names in their {@code env}. It uses
- * the sizes to set the queues' limit, to run the relays that pass an instance's kanban into its named queue, and to
- * write the {@link NamedQueueFile}.
+ * Polls the sizes of the named queues. Programs use these queues directly, and services.yml names them in {@code env}.
+ * After each poll, this class:
  *
- * <p>The limit derives from a {@link NamedBudget}, the disk space that all named queues share. The file preserves the
- * readers and the overflows (periods in which a queue was full) across restarts.
+ * <ul>
+ *   <li>sets the queues' size limit from the {@link NamedBudget}, the disk space that they share
+ *   <li>starts and stops the relays, which move an instance's kanban into the named queue that it reads
+ *   <li>writes the {@link NamedQueueFile}, which preserves the readers and the overflows (periods in which a queue was
+ *     full) across restarts
+ * </ul>
  */
 public final class NamedQueueWatch implements AutoCloseable {
 
@@ -51,7 +54,7 @@ public final class NamedQueueWatch implements AutoCloseable {
     private boolean restored;
 
     /**
-     * Creates a watch that does nothing before {@link #start}.
+     * Creates a monitor that does nothing before {@link #start}.
      *
      * @param diskShare given the bytes that the named queues hold, returns how many they may hold, or empty until the
      *     disk has been measured
@@ -103,8 +106,8 @@ public final class NamedQueueWatch implements AutoCloseable {
     }
 
     /**
-     * Updates everything, or stops the relays on standby. Returns false, so that the thread waits for the next
-     * interval.
+     * Polls once if this service broker is active, and otherwise stops the relays. Always returns false, so that the
+     * thread waits for the next interval.
      */
     private boolean poll() throws InterruptedException {
         try {
@@ -130,8 +133,7 @@ public final class NamedQueueWatch implements AutoCloseable {
         NamedTopology topology = reconciler.topologyOf(services);
         Set<String> hosts = new HashSet<>(topology.virtualHosts());
         Set<String> consumed = Set.of();
-        // An origin is a named queue that an instance reads. Its relay also needs the state of the instance's kanban
-        // queue, which is in AION's own virtual host.
+        // A relay also needs the state of the instance's kanban queue, which is in AION's own virtual host.
         if (!topology.origins().isEmpty()) {
             hosts.add(topology.own().virtualHost());
             consumed = reconciler.observer.consumedByPrograms();
@@ -149,8 +151,8 @@ public final class NamedQueueWatch implements AutoCloseable {
         }
         NamedBudget budget =
                 new NamedBudget(used, bytes.getAsLong(), settings.limits().queueBytes());
-        // After a restart, RabbitMQ is slow to report the size of a long queue. Until then, the budget would look
-        // unused.
+        // After a restart, RabbitMQ is slow to report the size of a long queue. Keep the current limit meanwhile,
+        // because the budget would look unused.
         if (!space.awaitsCount(uncounted)) {
             reconciler.applyBudget(budget);
         }

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles the virtual hosts, users and queues that services.yml names in {@code env}. A single thread observes,
- * plans and executes through the management API. It persists nothing, as AION's policy in each virtual host records
- * which queues it created.
+ * plans and executes through the management API. Nothing is saved locally, because AION's policy in each virtual host
+ * lists the queues that AION manages.
  *
  * <p>Several service brokers may run, but only the leader acts, and the others are on standby. Each period of
  * leadership has a number, its term. A reconciliation stops when the term changes.
@@ -42,8 +42,8 @@ public final class NamedQueuesReconciler implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(NamedQueuesReconciler.class);
     /**
-     * The maximum number of rounds per reconciliation, which prevents a busy loop. Remaining work waits for the next
-     * resync.
+     * The maximum number of observe-plan-execute rounds per reconciliation, which prevents a busy loop. Remaining work
+     * waits for the next periodic reconciliation.
      */
     private static final int MAX_ROUNDS = 5;
 
@@ -54,7 +54,10 @@ public final class NamedQueuesReconciler implements AutoCloseable {
     private final ManagementApi api;
     final NamedObserver observer;
     private final NamedExecutor executor;
-    /** Moves the copies of traced messages from other virtual hosts to AION's message log, with one relay per host. */
+    /**
+     * Moves the copies of logged ({@code traced}) messages from other virtual hosts to the kanban log, with one relay
+     * per host.
+     */
     private final QueueRelays<String> copyRelays;
 
     private final ReconcilerThread thread;
@@ -123,14 +126,14 @@ public final class NamedQueuesReconciler implements AutoCloseable {
                 String.valueOf(parts.uri().getHost()), parts.virtualHost(), MicroserviceUser.name(parts.virtualHost()));
     }
 
-    /** Sets the single listener that is called when the set of working bridges changes. */
+    /** Sets the single listener that is called when the set of ready bridges changes. */
     public void onChange(Runnable onChange) {
         this.onChange = onChange;
     }
 
     /**
-     * Returns the virtual hosts with a {@code dead} queue that services.yml has named since this process started. On a
-     * shared RabbitMQ, other such virtual hosts belong to other installations.
+     * Returns the virtual hosts in which AION manages a {@code dead} queue. Only hosts that services.yml has named
+     * since this process started count, because on a shared RabbitMQ the others may belong to other installations.
      */
     public Set<String> deadLetterHosts() {
         return deadLetterHosts;
@@ -139,7 +142,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
     /**
      * Returns why a traced instance can't start yet. Messages sent to an incomplete bridge would be lost.
      *
-     * @return the reason, or empty if all its bridges work
+     * @return the reason, or empty if all its bridges are ready
      */
     public Optional<String> bridgeWaitReason(Bridges bridges) {
         Set<QueueId> ready = readyBridges;
@@ -287,10 +290,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         }
     }
 
-    /**
-     * Records which bridges are ready ("standing"), and runs a relay to the log for each virtual host that collects
-     * copies.
-     */
+    /** Records which bridges are ready, and runs a relay to the log for each virtual host that collects copies. */
     private void updateBridges(NamedTopology desired, ObservedNamedTopology observed, NamedPlan plan) {
         bridgesPending = desired.bridges().keySet().stream()
                 .anyMatch(id -> !plan.standing().contains(id) && !plan.refused().containsKey(id));

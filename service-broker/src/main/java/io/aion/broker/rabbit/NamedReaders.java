@@ -22,23 +22,24 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the instances that read a named queue, which is a queue that the user names in a microservice's {@code env}.
- * AION routes kanban to a different queue, the instance's kanban queue, which such a program may never read. A relay
- * then moves the kanban into the named queue. This class decides which instances need a relay. Only one thread may
- * update it.
+ * Decides which instances need a relay for their kanban. Only one thread may call the methods that update it.
+ *
+ * <p>AION routes an instance's kanban to the instance's <em>kanban queue</em>. Some programs instead read only a
+ * <em>named queue</em>, which the user names in the microservice's {@code env}. A relay then moves the kanban into the
+ * named queue.
  */
 public final class NamedReaders {
 
     /**
      * The state of an instance that reads a named queue.
      *
-     * @param waiting the number of messages in that queue
+     * @param waiting the number of messages in the named queue
      * @param unreadSince when the queue was first seen without a consumer, from {@link System#nanoTime()}; null while
-     *     it has one or has no statistics
+     *     the queue has a consumer or has no statistics
      * @param readCounts the number of consecutive polls at which the instance ran and the queue had a consumer
-     * @param hasKanban whether the instance has ever been sent a kanban. Most never are, and need no relay
-     * @param hasSpace whether the queue should accept kanban. Otherwise they wait in the instance's kanban queue, which
-     *     can spill to disk
+     * @param hasKanban whether the instance has ever been sent a kanban. Most instances get none, and need no relay
+     * @param hasSpace whether the named queue should accept kanban. If not, the kanban wait in the instance's kanban
+     *     queue, which can overflow into a disk buffer
      */
     public record ReaderState(
             QueueReader reader,
@@ -83,8 +84,8 @@ public final class NamedReaders {
     }
 
     /**
-     * Returns whether the relay may run. Waiting for the second poll gives a program that reads both queues time to
-     * connect to both.
+     * Returns whether the relay may run. The relay waits until two polls have seen a consumer, so that a program that
+     * reads both queues has time to connect to both.
      */
     boolean mayRelay(QueueReader reader) {
         return states.get(reader.instance()) instanceof ReaderState state && state.readCounts() > 1 && state.hasSpace();
@@ -116,7 +117,8 @@ public final class NamedReaders {
                     || readers.stream()
                             .anyMatch(old ->
                                     old.instance().service().equals(service.name()) && old.program() == programHash);
-            // seen.add() marks the first reader of each queue. The program's hash is kept only if it reads both queues.
+            // seenQueues.add() is true for the first reader of each queue. The program's hash is stored only if the
+            // program reads both queues, and is 0 otherwise.
             var reader = new QueueReader(
                     instance,
                     id.virtualHost(),
@@ -130,6 +132,7 @@ public final class NamedReaders {
             NamedLoad kanban = loads.get(new QueueId(topology.own().virtualHost(), kanbanQueue));
             boolean hasKanban = service.hasQueue()
                     && (old.hasKanban() || (kanban != null && kanban.size().messages() > 0));
+            // Without statistics for the named queue, the state starts over and the relay pauses.
             next.put(
                     instance,
                     loads.get(id) instanceof NamedLoad load

@@ -10,7 +10,7 @@ import java.time.Duration;
  *
  * @param managementUrl the URL of RabbitMQ's management API, with user and password
  * @param limits the size limits of queues
- * @param resync the interval between reconciliations without an event
+ * @param resync the interval between reconciliations if nothing triggers one earlier
  * @param retry the retry interval while RabbitMQ is unreachable, and the maximum age of cached statistics
  * @param requestTimeout the maximum wait for a response
  */

@@ -19,9 +19,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Tracks how full the queues are that users name in the environment variables ({@code env}) of their microservices.
- * These queues share one storage limit, the {@link NamedBudget}. A queue has a backlog while many messages wait in it.
- * An overflow is a period in which it is full and rejects messages. Only one thread may update it.
+ * Tracks how full the named queues are. Users name these queues in the {@code env} of their microservices. The queues
+ * share one storage limit, the {@link NamedBudget}.
+ *
+ * <p>A queue has a <em>backlog</em> while many messages wait in it. An <em>overflow</em> is a period in which a queue
+ * is full and rejects messages. Only one thread may update this object.
  */
 public final class NamedSpace {
 
@@ -40,8 +42,8 @@ public final class NamedSpace {
     private volatile List<Overflow> overflows = List.of();
 
     /**
-     * Returns the queues in which many messages wait. They reuse {@link Spilled}, the record that reports AION's own
-     * disk buffers.
+     * Returns the queues that have a backlog. Each is described by a {@link Spilled}, the same record that describes
+     * AION's own disk buffers.
      */
     public Collection<Spilled> backlogs() {
         return backlogs.values();
@@ -57,7 +59,9 @@ public final class NamedSpace {
     }
 
     /**
-     * Returns whether one of these queues, for which RabbitMQ has no statistics now, had a backlog at its last count.
+     * Returns whether a queue had a backlog at its last count, and now has no statistics.
+     *
+     * @param uncounted the queues for which RabbitMQ has no statistics
      */
     boolean awaitsCount(Set<QueueId> uncounted) {
         return uncounted.stream().anyMatch(backlogs::containsKey);
@@ -74,7 +78,8 @@ public final class NamedSpace {
             Set<QueueId> uncounted,
             NamedBudget budget,
             Instant now) {
-        // Measure growth only while there is a backlog. A sample lies in the future if the clock was set back.
+        // Keep the samples of the growth window, and only while there is a backlog. Drop samples from the future, which
+        // appear when the clock is set back.
         history.keySet().removeIf(at -> at.isAfter(now) || at.isBefore(now.minus(GROWTH_WINDOW)) || backlogs.isEmpty());
         history.put(now, budget.used());
         Double hours = budget.hoursLeft(history.firstEntry().getValue(), Duration.between(history.firstKey(), now));
@@ -87,7 +92,8 @@ public final class NamedSpace {
                     : uncounted.contains(id) && old.ended() == null;
             Instant ended = Objects.requireNonNullElse(old.ended(), timestamp);
             // Keep an ended overflow for a day. If the queue is full again within GROWTH_WINDOW, as happens with a slow
-            // consumer, the same overflow continues. After that, a new one starts below.
+            // consumer, the same overflow continues. If it fills up later, the loop over the loads starts a new
+            // overflow.
             if (Duration.between(ended, now).abs().compareTo(full ? GROWTH_WINDOW : OVERFLOW_RETENTION) < 0) {
                 nextOverflows.put(
                         id,

@@ -40,8 +40,8 @@ final class NamedSummary {
     }
 
     /**
-     * Returns whether a failure of the action affects the queue. Permissions that services.yml does not ask for are
-     * those of AION's own users, and count for every queue in their virtual host.
+     * Returns whether a failure of the action affects the queue. If services.yml does not ask for a permission, that
+     * permission is for one of AION's own users. Its failure then affects every queue in the virtual host.
      */
     static boolean affects(NamedAction action, QueueId id, NamedTopology desired) {
         return switch (action) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** Converts {@link Rights} to and from the format of the management API. */
+/** Accesses {@link Rights} through RabbitMQ's management API: builds the paths and bodies, and parses the responses. */
 final class Permissions {
 
     private Permissions() {}

@@ -37,7 +37,7 @@ final class QueueRelay implements AutoCloseable {
             return true;
         }
 
-        /** Returns whether the relay leaves the source to any other consumer. */
+        /** Returns whether the relay pauses while the source queue has another consumer. */
         default boolean yieldsToConsumers() {
             return false;
         }
@@ -50,7 +50,7 @@ final class QueueRelay implements AutoCloseable {
     }
 
     record Outgoing(String exchange, String key, AMQP.BasicProperties properties, byte[] body) {}
-    /** The prefetch count. It allows a few thousand messages per second and limits the memory that large ones take. */
+    /** Allows a few thousand messages per second, and limits the memory that large messages take. */
     private static final int PREFETCH = 32;
     /** The maximum body size of RabbitMQ 3.10. */
     private static final int MAX_BODY = 128 * 1024 * 1024;
@@ -161,8 +161,7 @@ final class QueueRelay implements AutoCloseable {
 
     /**
      * Publishes the messages, and returns the delivery tag of the last published one, or 0 if there is none. One
-     * delivery may be a batch of several kanban (messages). It has only one tag, so it is published or rejected as a
-     * whole.
+     * delivery may be a batch of several kanban. A batch has only one tag, so it is published or rejected as a whole.
      */
     private long publish(List<Delivery> messages, Channel from, Channel to) throws IOException {
         long lastTag = 0;
@@ -174,10 +173,12 @@ final class QueueRelay implements AutoCloseable {
                     .toList();
             if (copies.size() == kanban.size()) {
                 for (Outgoing copy : copies) {
+                    // Publish as mandatory, so that RabbitMQ returns a message that reaches no queue.
                     to.basicPublish(copy.exchange(), copy.key(), true, copy.properties(), copy.body());
                 }
                 lastTag = delivery.getEnvelope().getDeliveryTag();
             } else {
+                // Reject without requeueing.
                 from.basicReject(delivery.getEnvelope().getDeliveryTag(), false);
             }
         }

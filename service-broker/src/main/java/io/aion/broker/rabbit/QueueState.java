@@ -18,16 +18,17 @@ import java.util.Set;
  * @param name its name
  * @param messages the number of kanban, including unacknowledged ones; -1 if RabbitMQ has not counted them yet
  * @param consumers the number of consumers
- * @param emptySince since when every poll has found it empty; absent while it holds kanban
+ * @param emptySince the time of the first of the consecutive polls that found it empty; absent while it holds kanban
  * @param draining whether it was removed from services.yml; it is then unbound, and deleted once it stays empty without
  *     a consumer
  */
 public record QueueState(String name, long messages, int consumers, Optional<Instant> emptySince, boolean draining) {
 
     /**
-     * Returns AION's queues by name. A spill is a disk buffer for the backlog of a stalled receiver. Its kanban are
-     * counted with the queue that they will go to, and its intake (the queue through which they enter the buffer) is
-     * omitted.
+     * Returns the state of each of AION's queues by name.
+     *
+     * <p>A spill is a disk buffer for the backlog of a stalled receiver. The kanban in a spill are added to the count
+     * of the queue that they will go to. The spill's intake queue, through which kanban enter the buffer, is omitted.
      */
     static Map<String, QueueState> of(ObservedTopology observed, Collection<String> draining, List<Spill> spills) {
         Set<String> drains = Set.copyOf(draining);

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the kanban (messages) from a queue that a microservice instance may be consuming. The queue has a single
- * active consumer, so this class subscribes as the next in line. Once the caller has restarted the instance, this class
+ * Removes the kanban from a queue that a microservice instance may be consuming. The queue has a single active
+ * consumer, so this class subscribes as the next in line. Once the caller has restarted the instance, this class
  * becomes the active consumer, and also receives the kanban that the instance had prefetched. Not thread-safe.
  */
 public final class QueueTakeover implements AutoCloseable {
@@ -96,7 +96,8 @@ public final class QueueTakeover implements AutoCloseable {
     /** Extends the takeover to exactly the kanban that are queued now. Call this after the other consumer has gone. */
     public void extendToNow() throws IOException {
         ready = depth(channel, queue).ready() + buffer.size();
-        // Use only the count. A third-party message has no timestamp and would always seem old.
+        // Go by the count alone. A third-party message has no timestamp, so it would always seem older than the
+        // takeover.
         cutoffMicros = Long.MIN_VALUE;
     }
 
@@ -160,7 +161,10 @@ public final class QueueTakeover implements AutoCloseable {
                 count, held ? "a consumer that AION did not start reads " + queue + "; end it and try again" : "");
     }
 
-    /** Tells status-kanban that the microservice's kanban were removed deliberately. */
+    /**
+     * Tells the service status-kanban, which would otherwise report them as lost, that the microservice's kanban were
+     * removed deliberately.
+     */
     public void publishNotice(String service) throws IOException {
         EmptiedNotice.publish(channel, service, clock);
     }

@@ -44,7 +44,7 @@ final class ReconcilerThread {
         return stopped;
     }
 
-    /** Interrupts the thread and waits up to the limit for it to end. */
+    /** Interrupts the thread, and waits up to the timeout for it to end. */
     void stop(Duration timeout) {
         stopped = true;
         thread.interrupt();

@@ -5,7 +5,9 @@ import tools.jackson.databind.JsonNode;
 /** Describes why RabbitMQ blocks all publishers: a disk or memory alarm, or an outage. */
 final class ServerAlarm {
 
-    /** The message for an unreachable RabbitMQ. The web page matches its first words. */
+    /**
+     * The message for an unreachable RabbitMQ. Do not change its first words, because AION's web page looks for them.
+     */
     static final String UNREACHABLE = "RabbitMQ takes no kanban: it does not answer";
 
     private static final long MEGABYTE = 1_000_000;

@@ -9,7 +9,9 @@ import java.util.TreeSet;
 final class ServerSettings {
 
     private static final Set<String> PLUGINS = new TreeSet<>(Set.of("rabbitmq_management", "rabbitmq_stream"));
-    /** The limits that AION ships. Each is accepted in decimal and in binary units. */
+    /**
+     * The limits that AION ships, in bytes. Each is accepted in decimal units (GB, MB) and in binary units (GiB, MiB).
+     */
     private static final long DISK_FREE_LIMIT = 1_000_000_000L;
 
     private static final long DISK_FREE_BINARY = 1L << 30;
@@ -43,6 +45,7 @@ final class ServerSettings {
             differences.add("RabbitMQ " + facts.version()
                     + " is older than 3.10: a bridge (to.<service>.<NNN>) needs its message TTL of quorum queues");
         }
+        // Skip the check while RabbitMQ reports no plugins at all.
         for (String plugin : facts.plugins().isEmpty() ? Set.<String>of() : PLUGINS) {
             if (!facts.plugins().contains(plugin)) {
                 differences.add("plugin " + plugin + " is not enabled: rabbitmq-plugins enable " + plugin);

@@ -25,9 +25,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies a services.yml that {@linkplain MovedEdges moves an edge}, that is, reroutes kanban between microservices. It
- * holds back the new kanban of the sources (the microservices upstream of the change), waits for those in flight, lets
- * the file take effect, and then releases the held kanban to the new routes. Used only by the topology thread.
+ * Applies a services.yml that {@linkplain MovedEdges moves an edge}, that is, reroutes kanban between microservices.
+ * The change has four steps:
+ *
+ * <ul>
+ *   <li>Hold back the new kanban of the sources (the microservices upstream of the change) in a queue.
+ *   <li>Wait until the kanban on the old path have been handled.
+ *   <li>Let the file take effect.
+ *   <li>Release the held kanban to the new routes.
+ * </ul>
+ *
+ * <p>Only the topology thread uses this class.
  */
 final class SourceHold {
 
@@ -38,19 +46,19 @@ final class SourceHold {
 
     /** How long a sender may still retry a rejected kanban. Clients retry within 5 s. */
     private static final Duration RETRY_WINDOW = Duration.ofSeconds(8);
-    /** The time limit for user programs. It is short, because the change may be meant to bypass a stuck program. */
+    /** The maximum wait for users' programs. It is short, because the change may be meant to bypass a stuck program. */
     private static final Duration PROGRAM_LIMIT = Duration.ofMinutes(1);
 
     /**
-     * The time limit for AION's own parts, the rules (built-in microservices) and routes. They recover by themselves
-     * after an outage.
+     * The maximum wait for AION's own parts: its routes, and its rules (microservices that run inside AION). These
+     * parts recover by themselves after an outage.
      */
     private static final Duration AION_LIMIT = Duration.ofMinutes(3);
 
     /**
-     * How long to wait for the rules to adopt the new file. They pass kanban to each other directly, according to that
-     * file. After this time, status-kanban, which runs them, must be down or paused, and will read the file before its
-     * next kanban.
+     * The maximum wait for the rules to adopt the new file. Rules need the file, because they pass kanban to each other
+     * directly. They run in the service status-kanban. If they have not adopted the file by this time, that service
+     * must be down or paused, and will read the file before its next kanban.
      */
     private static final Duration RULE_LIMIT = Duration.ofSeconds(30);
 
@@ -59,17 +67,18 @@ final class SourceHold {
      */
     private static final Duration RELEASE_DELAY = Duration.ofMillis(500);
 
-    /**
-     * What the change waits for: a disk buffer on the old path to empty (SPILLED), senders to stop retrying rejected
-     * kanban (REFUSED), the hold to be set up (CLOSING), the old path to empty (DRAINING), or the held kanban to be
-     * sent on (RELEASING).
-     */
+    /** What the change is waiting for. */
     private enum Phase {
         NONE,
+        /** A disk buffer on the old path must empty. */
         SPILLED,
+        /** Senders must stop retrying rejected kanban. */
         REFUSED,
+        /** The hold must be set up. */
         CLOSING,
+        /** The old path must empty. */
         DRAINING,
+        /** The held kanban must be sent on. */
         RELEASING
     }
 
@@ -82,9 +91,13 @@ final class SourceHold {
     private final DeduplicatingLogger warnings = new DeduplicatingLogger(SourceHold.class, "held kanban");
     private Phase phase = Phase.NONE;
     private Instant since = Instant.EPOCH;
-    /** The backlogs at the start of the wait. The wait restarts as long as rules make progress on them. */
+    /**
+     * The backlog of each microservice at the start of the wait. The wait restarts as long as rules reduce their
+     * backlog.
+     */
     private Map<String, Long> backlogs = Map.of();
 
+    /** The last time at which a queue may have rejected a kanban, by sender. */
     private final Map<String, Instant> lastRefused = new HashMap<>();
     /** Whether the last release stopped before it had sent on all held kanban. */
     private boolean halfReleased;
@@ -112,16 +125,16 @@ final class SourceHold {
     }
 
     /**
-     * Returns whether the previous change must be completed first. For example, a partly released kanban must be
-     * retried on the same routes, since some receivers already have it.
+     * Returns whether the previous change must be completed before the next one. For example, an interrupted release
+     * must be retried on the same routes, since some receivers may already have the kanban.
      */
     boolean mustRelease(HoldPlan plan, MovedEdges next) {
         return halfReleased || bypassed.awaitsRoutes() || plan.holdsOthers(next.sources());
     }
 
     /**
-     * Takes the next step in draining the old path, and returns whether the waiting file may take effect. If a wait
-     * reaches its time limit, the change goes ahead, and {@code bypassed.report} alerts the operator.
+     * Takes the next step in draining the old path, and returns whether the new file may take effect. If a wait times
+     * out, the change goes ahead, and the operator gets an alert.
      */
     boolean drain(HoldPlan plan, MovedEdges moved, ServicesFile file) throws IOException, InterruptedException {
         if (moved.awaitsSpill()) {
@@ -233,7 +246,9 @@ final class SourceHold {
                         + " until those under way have arrived");
     }
 
-    /** Restarts the current wait. No kanban can be finished while RabbitMQ blocks publishers. */
+    /**
+     * Restarts the current wait. Call this while RabbitMQ blocks publishers, because no kanban can be finished then.
+     */
     void restartWait() {
         since = clock.now();
     }
@@ -257,6 +272,7 @@ final class SourceHold {
         return !since.plus(length).isAfter(clock.now());
     }
 
+    /** Executes the actions, and returns whether any of them changed something. */
     private boolean execute(List<TopologyAction> actions) throws IOException, InterruptedException {
         TopologyExecutor.Outcome outcome = executor.execute(actions, mayAct);
         warnings.warn(outcome.faults());
@@ -272,7 +288,10 @@ final class SourceHold {
      */
     private record ToRoutes(ServicesFile file, BooleanSupplier blocked) implements KanbanMover.Destination {
 
-        /** Keeps waiting while RabbitMQ blocks publishers. A retry might take a newer route and get a different ID. */
+        /**
+         * Keeps waiting while RabbitMQ blocks publishers. A retry might take a newer route, and its kanban would get a
+         * different ID.
+         */
         @Override
         public boolean keepsWaiting() {
             return blocked.getAsBoolean();
@@ -290,6 +309,7 @@ final class SourceHold {
 
         @Override
         public Optional<Target> target(Envelope sent) {
+            // The exchange is named after the source, as in "after.camera".
             String name = Names.unescape(
                     sent.getExchange().substring(sent.getExchange().indexOf('.') + 1));
             Microservice source = file.microservice(name).orElse(file.renamed().get(name));

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The RabbitMQ operations of one spill, a disk buffer for a stalled receiver. New kanban arrive in its intake queue,
- * and are stored in a second queue as packs (compressed batches). Unacknowledged messages are requeued in order when
- * the channel closes. Not thread-safe.
+ * The RabbitMQ operations of one spill, a disk buffer for a stalled receiver. New kanban arrive in the spill's intake
+ * queue, and are stored in a second queue as packs (compressed batches). Unacknowledged messages are requeued in order
+ * when the channel closes. Not thread-safe.
  */
 final class SpillChannel {
     /**
@@ -74,7 +74,9 @@ final class SpillChannel {
         channel.basicCancel(consumerTag);
     }
 
-    /** Receives more kanban, unless there are enough for a pack, and returns their size in bytes. */
+    /**
+     * Receives more kanban, unless there are enough for a pack already. Returns the size of the new kanban in bytes.
+     */
     long receive(Duration wait) throws IOException, InterruptedException {
         if (cancelled || !channel.isOpen()) {
             throw new IOException("RabbitMQ has ended the subscription to " + spill.intake());
@@ -93,11 +95,12 @@ final class SpillChannel {
         return held.size() >= MAX_PER_PACK || bytes(held) >= packBytes;
     }
 
+    /** Returns whether all kanban that this channel has received from the intake queue have been acknowledged. */
     boolean holdsNothing() {
         return held.isEmpty() && buffer.isEmpty();
     }
 
-    /** Returns the oldest held kanban, as many as fit into one pack. */
+    /** Returns the oldest unacknowledged kanban, as many as fit into one pack. */
     List<Delivery> oldest() {
         int count = 0;
         for (long bytes = 0; count < Math.min(MAX_PER_PACK, held.size()) && bytes < packBytes; count++) {
@@ -113,8 +116,8 @@ final class SpillChannel {
     }
 
     /**
-     * Fetches the oldest pack. An empty result proves that no pack is waiting. The queue's message count would not,
-     * because RabbitMQ also reports 0 for a queue that does not respond in time.
+     * Fetches the oldest pack. An empty result proves that no pack is waiting. A message count of 0 would not prove
+     * that, because RabbitMQ also reports 0 for a queue that does not respond in time.
      *
      * <p>Acknowledge the pack before calling {@link #acknowledge(List)}. That method acknowledges all earlier
      * deliveries on the channel, which could include the pack.
@@ -157,9 +160,9 @@ final class SpillChannel {
     }
 
     /**
-     * Waits until every kanban routed to the intake queue has been counted there or delivered here. A temporary
-     * subscription serves as the barrier: it follows those kanban in the queue's Raft log, and its cancellation is
-     * reported after their deliveries.
+     * Waits until every kanban that was routed to the intake queue has been counted there or delivered here. A
+     * temporary subscription serves as a barrier. The queue processes the subscription after those kanban, and RabbitMQ
+     * confirms the cancellation after their deliveries.
      */
     void awaitRouted() throws IOException, InterruptedException {
         CountDownLatch ended = new CountDownLatch(1);
@@ -183,6 +186,7 @@ final class SpillChannel {
         return kanban.stream().mapToLong(delivery -> delivery.getBody().length).sum();
     }
 
+    /** Publishes kanban as mandatory, and returns whether the queue has accepted all of them. */
     private boolean publish(List<Delivery> kanban, String queue) throws IOException, InterruptedException {
         KanbanMover.Destination to = new KanbanMover.ToQueue(queue);
         for (Delivery delivery : kanban) {

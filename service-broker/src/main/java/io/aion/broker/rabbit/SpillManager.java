@@ -35,12 +35,12 @@ import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 
 /**
  * Starts, controls and ends a {@linkplain SpillPlan spill} (a disk buffer) for each stalled receiver. The receiver's
- * kanban are diverted to an intake queue. A pump thread stores them in compressed packs, and feeds them back when the
- * receiver recovers. Used only by the topology thread, except where noted.
+ * kanban are diverted to an intake queue. A pump thread compresses them into packs, each of which is one message with
+ * many kanban. The packs wait in a RabbitMQ queue of their own, and the pump feeds their kanban to the receiver when it
+ * recovers.
  *
- * <p>A pack is one message with many kanban, and the packs wait in a RabbitMQ queue of their own. Each call of
- * {@link #reconcile} gets a fresh plan, derived from the observed queues and bindings, so a spill resumes after a
- * crash.
+ * <p>Each call of {@link #reconcile} gets a fresh plan, derived from the observed queues and bindings, so a spill
+ * resumes after a crash. Only the topology thread uses this class, except where noted.
  */
 public final class SpillManager {
     private static final Logger log = LoggerFactory.getLogger(SpillManager.class);
@@ -56,7 +56,7 @@ public final class SpillManager {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
     /** The pause after a route switch, which lets kanban on the old route finish routing. */
     private static final Duration ROUTING_DELAY = Duration.ofMillis(50);
-    /** The delay between attempts to restore the direct route, since each briefly blocks the senders. */
+    /** The delay between attempts to restore the direct route, since each attempt briefly blocks the senders. */
     private static final Duration RESTORE_INTERVAL = Duration.ofSeconds(20);
 
     private final TopologyExecutor executor;
@@ -96,7 +96,7 @@ public final class SpillManager {
         report = new SpillReport(settings, clock);
     }
 
-    /** Replaces the list of instances that are stuck or report an outage. Thread-safe. */
+    /** Replaces the list of queues whose instance is stuck or reports an outage. Thread-safe. */
     public void setStuck(List<StuckQueue> queues) {
         stuck = queues.stream()
                 .map(queue -> Names.beforeQueue(queue.service(), queue.number()))
@@ -187,14 +187,15 @@ public final class SpillManager {
     }
 
     /**
-     * Starts the spill's pump if necessary, and updates its orders. The spill grows only while the receiver is stalled
-     * and there is disk space. Without space, it drops its oldest kanban if configured to, and otherwise blocks the
-     * senders.
+     * Starts the spill's pump if necessary, and updates its instructions. The spill grows only while the receiver is
+     * stalled and there is disk space. Without space, the spill drops its oldest kanban if services.yml says so, and
+     * otherwise blocks the senders.
      */
     private void controlPump(Spill spill, SpillObservation observed, long freeBytes) {
         SpillPump pump = pumps.computeIfAbsent(spill.queue(), queue -> {
             Optional<SpillFile.Spill> known = report.findActive(queue);
-            // Resume from the saved count of packed kanban. RabbitMQ counts only packs, which is a lower bound.
+            // Resume from the saved count of packed kanban. RabbitMQ counts each pack as one message, so its count is
+            // only a lower bound.
             long packed = Math.max(
                     observed.load(spill.packs()).kanban(),
                     known.map(SpillFile.Spill::packed).orElse(0L));
@@ -237,7 +238,7 @@ public final class SpillManager {
             return false;
         }
         stop(spill.queue());
-        // Delete the intake queue first, because a spill is recognized by its queue of packs.
+        // Delete the intake queue first and the queue of packs last, because the plan recognizes a spill by the latter.
         boolean intakeDeleted = execute(removal.subList(0, 1));
         if (intakeDeleted && execute(removal.subList(1, 2))) {
             log.info("{} has all kanban that waited on disk", spill.target());
@@ -248,9 +249,9 @@ public final class SpillManager {
     /**
      * Restores the direct route to the receiver's queue without letting new kanban overtake those in the intake queue.
      *
-     * <p>Each kanban is briefly also routed to a queue that rejects it, so senders back off and retry as they do for a
-     * full queue. Meanwhile the pump forwards all confirmed kanban, and then the route is switched. The next plan
-     * completes or reverts the switch.
+     * <p>For a short time, each kanban is also routed to a queue that rejects it. Senders then back off and retry as
+     * they do for a full queue. Meanwhile the pump forwards all confirmed kanban, and then the route is switched. The
+     * next plan completes or reverts the switch. Returns whether the topology may have changed.
      */
     private boolean restoreRoute(List<TopologyAction> prepare, SpillPump pump)
             throws IOException, InterruptedException {
@@ -263,6 +264,7 @@ public final class SpillManager {
         }
         Channel channel = mover.channel();
         try {
+            // Declare an exclusive, non-durable queue with a generated name.
             String rejecting =
                     channel.queueDeclare("", false, true, false, REJECT_ALL).getQueue();
             try {
@@ -292,8 +294,8 @@ public final class SpillManager {
 
     /**
      * Returns whether a receiver is stalled. A lack of progress is enough if the queue has no consumer or is for
-     * another device. A connected local instance must also be reported as stuck by status-kanban, which knows how long
-     * its handler may take.
+     * another device. For a connected local instance, the service status-kanban must also report it as stuck, because
+     * only that service knows how long the handler may take.
      */
     private boolean isStalled(String queue, SpillObservation observed) {
         return hasNoProgress(queue, observed)
@@ -336,6 +338,7 @@ public final class SpillManager {
         report.update(spills, full, sendersWait, observed.room());
     }
 
+    /** Executes the actions, and returns whether there were any and all of them took effect. */
     private boolean execute(List<TopologyAction> actions) throws IOException, InterruptedException {
         if (actions.isEmpty()) {
             return false;

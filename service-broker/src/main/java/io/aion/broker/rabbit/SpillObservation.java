@@ -25,7 +25,8 @@ record SpillObservation(
     /**
      * Creates the snapshot.
      *
-     * @param nodes the nodes from the management API
+     * @param nodes RabbitMQ's nodes, from its management API
+     * @param home AION's home folder
      */
     static SpillObservation of(
             SpillPlan plan, ServicesFile file, Map<String, QueueLoad> loads, JsonNode nodes, File home) {
@@ -41,14 +42,15 @@ record SpillObservation(
         return file.microservice(Names.instanceOf(queue).service());
     }
 
+    /** Returns whether the queue's receiver is configured to drop its oldest kanban when the disk budget is used up. */
     boolean dropsOldest(String queue) {
         return receiver(queue).filter(Microservice::dropsOldest).isPresent();
     }
 
     /**
-     * Determines the disk space. RabbitMQ does not report its disk's size, only the free space. If AION's home has the
-     * same free space within 10%, it is assumed to be on the same disk, and supplies the size. Otherwise the size is 0
-     * for unknown.
+     * Determines the disk space. RabbitMQ reports the free space of its disk, but not the size. If AION's home has the
+     * same free space within 10%, both are assumed to be on the same disk, and the size of the home's disk is used.
+     * Otherwise the size is 0, which means unknown.
      */
     private static SpillBudget room(JsonNode nodes, File home) {
         long homeFree = home.getUsableSpace();

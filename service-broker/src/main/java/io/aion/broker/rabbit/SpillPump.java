@@ -24,12 +24,11 @@ import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 
 /**
  * The thread of one spill, a disk buffer for a stalled receiver. New kanban arrive in the intake queue, and the pump
- * stores them as packs (compressed batches). It refills the receiver's queue whenever that is nearly empty, from the
- * packs first and then from the intake. A kanban is acknowledged only after RabbitMQ has confirmed its copy.
+ * stores them as packs (compressed batches). Whenever the receiver's queue (the target) is nearly empty, the pump
+ * refills it, first from the packs and then from the intake queue. A kanban is acknowledged only after RabbitMQ has
+ * confirmed its copy.
  *
- * <p>The receiver's queue is the target. The pump's {@link SpillChannel} holds the kanban that it has received from the
- * intake and not yet acknowledged. {@code holdsNothing} means that there are none, and {@code holdsPack} that they
- * would fill a pack. Fields whose names end in {@code At} are {@link System#nanoTime()} values.
+ * <p>Times in {@code long} fields are {@link System#nanoTime()} values.
  */
 final class SpillPump {
     /** The size of a pack before compression. A pump uses about four times as much heap. */
@@ -37,11 +36,13 @@ final class SpillPump {
 
     private static final Duration BUSY_POLL = Duration.ofMillis(5);
     private static final Duration IDLE_POLL = Duration.ofMillis(100);
+    /** How long an event, such as the pump being empty, counts as recent. */
     private static final Duration RECENT = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     /** What the pump does with kanban that the receiver can't take yet. */
     enum Surplus {
+        /** Stores them in packs. */
         PACK,
         /** Packs them and drops the oldest pack. */
         DROP_OLDEST,
@@ -90,7 +91,9 @@ final class SpillPump {
     /**
      * The statistics of a pump.
      *
-     * @param packed the number of kanban in packs; after a crash, it misses the last seconds until the spill is empty
+     * @param packed the number of kanban in packs. A crash loses the last seconds of this count, which then stays
+     *     inexact until the spill is empty
+     * @param dropped the kanban that were dropped for lack of disk space, or null if there are none
      * @param takenBytes the bytes received from the intake queue since the start
      * @param shrink the compressed size of the last pack as a fraction of its original size
      */
@@ -130,8 +133,8 @@ final class SpillPump {
     }
 
     /**
-     * Returns whether there are no packs and the pump was recently less than one pack behind. With a continuous sender
-     * it is never empty.
+     * Returns whether there are no packs and the pump was recently less than one pack behind. This is a weaker test
+     * than {@link #isEmpty}, which may never be true with a continuous sender.
      */
     boolean keepsUp() {
         return isEmpty() || (!mayHavePacks && System.nanoTime() - caughtUpAt < RECENT.toNanos());
@@ -189,7 +192,8 @@ final class SpillPump {
                 worked = feed(queues, current.target()) || pack(queues, current.surplus(), channel);
                 if (!mayHavePacks && queues.holdsNothing()) {
                     emptyAt = System.nanoTime();
-                    // Check holdsNothing() again, because a kanban may have been delivered while the queue was counted.
+                    // Check the channel again, because a kanban may have been delivered while the intake queue was
+                    // counted.
                     if (requested != null && queues.hasAtMost(spill.intake(), 0) && queues.holdsNothing()) {
                         requested.countDown();
                     }
@@ -208,8 +212,8 @@ final class SpillPump {
     }
 
     /**
-     * Forwards the oldest pack, or else the oldest intake kanban, if the target is nearly empty. Returns whether it
-     * did.
+     * Forwards the oldest pack, or else the oldest kanban of the intake queue, if the target is nearly empty. Returns
+     * whether anything was forwarded.
      */
     private boolean feed(SpillChannel queues, String target) throws IOException, InterruptedException {
         if (target.isEmpty() || System.nanoTime() - nextCheckAt < 0 || (!mayHavePacks && queues.holdsNothing())) {
@@ -242,7 +246,10 @@ final class SpillPump {
         return true;
     }
 
-    /** Stores the oldest intake kanban if they fill a pack and {@code surplus} allows it. Returns whether it did. */
+    /**
+     * Stores the oldest kanban of the intake queue if they fill a pack and the policy allows it. Returns whether a pack
+     * was stored.
+     */
     private boolean pack(SpillChannel queues, Surplus surplus, Channel channel)
             throws IOException, InterruptedException {
         if (!queues.holdsPack() || (surplus == Surplus.HOLD && credit <= 0)) {
@@ -258,7 +265,7 @@ final class SpillPump {
         stats = new Stats(stats.packed() + kanban.size(), stats.dropped(), stats.takenBytes(), shrink);
         if (surplus == Surplus.DROP_OLDEST && firstPack(queues).orElse(null) instanceof GetResponse oldest) {
             List<Delivery> discarded = KanbanPack.read(oldest.getBody());
-            // Otherwise status-kanban would report these kanban as lost.
+            // Without this notice, the service status-kanban would report these kanban as lost.
             EmptiedNotice.publish(channel, Names.instanceOf(orders.target()).service(), clock);
             queues.acknowledge(oldest);
             Dropped dropped = new Dropped(discarded.size(), sentAt(discarded.getFirst()), sentAt(discarded.getLast()));
@@ -282,7 +289,10 @@ final class SpillPump {
         return pack;
     }
 
-    /** Adds these amounts to the statistics. {@code packed} is negative for kanban that have left the packs. */
+    /**
+     * Adds these amounts to the statistics. The change of the packed count is negative for kanban that have left the
+     * packs.
+     */
     private void addToStats(long packed, long takenBytes) {
         Stats old = stats;
         stats = new Stats(

@@ -24,7 +24,7 @@ public final class SpillReport {
     private static final Logger log = LoggerFactory.getLogger(SpillReport.class);
     /** The minimum interval between writes, which matches how often RabbitMQ updates its counts. */
     private static final Duration WRITE_INTERVAL = Duration.ofSeconds(5);
-    /** How long an ended spill that dropped kanban is still reported, as for other events. */
+    /** How long an ended spill is still reported if it dropped kanban. AION reports other events for the same time. */
     private static final Duration RETENTION = Duration.ofHours(1);
 
     private final SpillFile file;
@@ -65,7 +65,7 @@ public final class SpillReport {
         return diskSpace;
     }
 
-    /** Returns the recorded state of an active spill, which may come from an earlier service broker. */
+    /** Returns the saved state of an active spill, which may come from an earlier service broker. */
     Optional<Spill> findActive(String queue) {
         return load().open().stream()
                 .filter(entry -> entry.queue().equals(queue))
@@ -75,7 +75,7 @@ public final class SpillReport {
     /**
      * Builds the entry of an active spill.
      *
-     * @param figures the statistics of the spill's thread; if it is not running, the recorded ones are used
+     * @param figures the statistics of the spill's thread; if empty, the saved statistics are used
      * @param intake the number of new kanban that have not been compressed into packs yet
      * @param hoursLeft the time until the disk budget is used up, or null if the spill is not growing
      */

@@ -29,7 +29,7 @@ import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Applies planned changes to RabbitMQ's topology (exchanges, queues, bindings and policies) in order. After a failure,
- * it stops before the next removal, because the failed action may have been meant to create the replacement.
+ * it stops before the next removal, because the failed action may have been meant to replace the object to be removed.
  *
  * <p>Two actions have several steps. A <em>switch</em> changes the targets of a routing key in phases. A
  * <em>hand-over</em> moves waiting kanban to other queues and only then changes bindings, so that new kanban do not
@@ -140,6 +140,7 @@ final class TopologyExecutor {
     private boolean execute(TopologyAction action) throws IOException, InterruptedException {
         switch (action) {
             case TopologyAction.DeclareExchange(Exchange exchange) ->
+                // Exchanges and queues are durable, and are not deleted automatically.
                 amqp(channel -> channel.exchangeDeclare(
                         exchange.name(),
                         exchange.type(),
@@ -172,6 +173,7 @@ final class TopologyExecutor {
                 }
             }
             case TopologyAction.HandOver _ -> throw new IllegalStateException("a hand-over is not made of hand-overs");
+            // RabbitMQ deletes the exchange only if it is unused.
             case TopologyAction.DeleteExchange(String name) -> amqp(channel -> channel.exchangeDelete(name, true));
             case TopologyAction.DeletePolicy(String name) -> api.delete(policyPath(name));
         }
@@ -187,8 +189,9 @@ final class TopologyExecutor {
     }
 
     /**
-     * Checks that a queue is empty and then deletes it. Quorum queues do not support "if-empty", which closes the
-     * connection. The queue has no bindings, so only a sender that addresses it by name could race with this.
+     * Checks that a queue is empty and then deletes it. RabbitMQ's "if-empty" option is not used, because with a quorum
+     * queue it closes the connection. The queue has no bindings, so only a sender that addresses it by name could add a
+     * message between the check and the deletion.
      */
     private boolean deleteIfEmpty(Queue queue, boolean evenIfRead) throws IOException, InterruptedException {
         Channel channel = mover.channel();

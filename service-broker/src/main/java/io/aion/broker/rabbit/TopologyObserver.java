@@ -33,6 +33,7 @@ final class TopologyObserver {
     private final String host;
     private final SteadyClock clock;
     private final Map<String, Instant> emptySince = new HashMap<>();
+    /** Since when each queue has been both empty and without bindings. */
     private final Map<String, Instant> idleSince = new HashMap<>();
     private final Map<String, Instant> seenSince = new HashMap<>();
 
@@ -63,13 +64,17 @@ final class TopologyObserver {
                 .anyMatch(queue -> queue.getValue().isHalfFull(limit) && Ownership.hasReader(queue.getKey()));
     }
 
-    /** Returns whether an exchange has a user's binding that {@link #observe} leaves out. */
+    /**
+     * Returns whether an exchange has a binding with arguments. Only users create these, and {@link #observe} omits
+     * them.
+     */
     boolean hasBindingWithArguments(String exchange) {
         return boundWithArguments.contains(exchange);
     }
 
     /**
-     * Returns the queues whose consumers can all unpack a batch of readings. Consumers announce this with their tag.
+     * Returns the queues whose consumers can all unpack a {@link ReadingBatch}. A consumer announces that with its
+     * consumer tag.
      */
     Set<String> unpackingQueues() throws IOException, InterruptedException {
         Map<String, Boolean> unpacks = new HashMap<>();
@@ -223,13 +228,15 @@ final class TopologyObserver {
                 .forEach(entry -> definition.put(entry.getKey(), toValue(entry.getValue())));
         boolean standard = text(node, "apply-to").equals("queues")
                 && node.path("priority").asInt(0) == Policy.priority(text(node, "name"));
-        // Add a dummy key, so that the policy differs from the desired one and is written again.
+        // If "apply-to" or the priority is not AION's, add a dummy key. The policy then differs from the desired one
+        // and is written again.
         if (!standard) {
             definition.put("aion-differs", "apply-to or priority");
         }
         return new Policy(text(node, "name"), text(node, "pattern"), definition);
     }
 
+    /** Converts an integer to a {@code Long}, a string to its text, and anything else to its JSON. */
     private static Object toValue(JsonNode value) {
         return value.isIntegralNumber()
                 ? (Object) value.asLong()

@@ -36,15 +36,16 @@ import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reconciles the topology of AION's virtual host with services.yml. A single thread observes, plans and executes on
- * each change of the file, and also periodically (a resync), because RabbitMQ does not report changes made by others.
- * One reconciliation (a pass) repeats these three steps in rounds until nothing changes. A restart is safe: it only
- * resets the measurements of how long each queue has existed and been empty. Of several service brokers, only the
- * leader reconciles, and the others stand by.
+ * Reconciles the topology of AION's virtual host with services.yml. A single thread observes, plans and executes. One
+ * reconciliation (a pass) repeats these three steps in rounds until nothing changes. A pass runs on each change of the
+ * file, and also periodically (a resync), because RabbitMQ does not report changes made by others.
+ *
+ * <p>A restart is safe: it only resets the measurements of how long each queue has existed and been empty. Of several
+ * service brokers, only the leader reconciles, and the others stand by.
  *
  * <p>The same thread manages the spills (disk buffers for stalled receivers), and moves edges (routes between
- * microservices). A file that moves an edge is pending until the old route has drained, while {@link SourceHold} holds
- * back new kanban.
+ * microservices). A file that moves an edge is pending until the old route has drained. Meanwhile, {@link SourceHold}
+ * holds back new kanban.
  */
 public final class TopologyReconciler implements AutoCloseable {
 
@@ -119,9 +120,10 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /**
-     * Registers the source of pending files. Call this before the first {@link #setDesired}.
+     * Registers the source of pending files, which wait for an edge to be moved. Call this before the first
+     * {@link #setDesired}.
      *
-     * @param rulesUpdated whether the rules (microservices that run inside AION) have adopted the current file
+     * @param rulesUpdated tests whether the rules (microservices that run inside AION) have adopted the current file
      */
     public void watchPendingFile(WaitingFile file, BooleanSupplier rulesUpdated) {
         this.rulesUpdated = rulesUpdated;
@@ -129,8 +131,8 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /**
-     * Requests only the objects that AION always needs, and no deletions, until a services.yml is known. Does not
-     * block.
+     * Sets the objects that AION always needs as the desired state, unless a services.yml is known. Nothing is deleted
+     * in that state. Does not block.
      */
     public void desireCommon() {
         state.desireCommon();
@@ -138,8 +140,8 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /**
-     * Sets the running instances. They need no activation hints, the signals by which a new kanban starts an instance.
-     * Does not block.
+     * Sets the running instances, so that their activation hints can be switched off. A hint is the signal by which a
+     * new kanban starts an instance. Does not block.
      */
     public void setRunning(Set<Instance> instances) {
         if (state.setRunning(instances)) {
@@ -152,7 +154,7 @@ public final class TopologyReconciler implements AutoCloseable {
         return spills;
     }
 
-    /** Returns the component that lets readings travel in batches. */
+    /** Returns the component that opens and closes the routes for batches of kanban. */
     public BatchGates batches() {
         return batches;
     }
@@ -218,8 +220,8 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /**
-     * Returns AION's queues as last observed. The data normally lags by up to two resyncs (4 s) plus RabbitMQ's own 5
-     * s.
+     * Returns AION's queues as last observed. The data normally lags by up to 9 s: two resync intervals (4 s), plus
+     * RabbitMQ's statistics interval (5 s).
      */
     public Collection<QueueState> queues() {
         return state.queues().values();
@@ -277,7 +279,8 @@ public final class TopologyReconciler implements AutoCloseable {
      * moved.
      */
     private boolean pass() throws InterruptedException {
-        // The result is unused: the call also syncs the file with the active service broker, which a standby needs too.
+        // The result is not needed. On standby, this call checks whether the leader has put the pending file into
+        // effect.
         pendingFile.ifPresent(WaitingFile::pendingEdges);
         Topology desired = state.desired();
         boolean runAgain = false;
@@ -352,7 +355,8 @@ public final class TopologyReconciler implements AutoCloseable {
                 virtualHost.invalidateIfReplaced(observed);
                 return true;
             }
-            // Publish the new queues before declaring them, so that no instance is started for them too early.
+            // Record the new queues in the state before declaring them, so that no instance is started for them too
+            // early.
             state.setNewQueues(plan.newQueues());
             nextDue = plan.next().orElse(Instant.MAX);
             TopologyExecutor.Outcome outcome = executor.execute(plan.actions(), this::mayAct);
@@ -373,7 +377,8 @@ public final class TopologyReconciler implements AutoCloseable {
                         settings.home().root().toFile());
                 runAgain |= spills.reconcile(snapshot, outcome.done() == 0 && !runAgain && !plan.changesRoutes());
             }
-            // Notify the listener after any change, so that it finds kanban that were sent before their hint was bound.
+            // Notify the listener after any change. It then checks the queues, and finds kanban that arrived before
+            // their activation hint was bound.
             if (report.recordPass(
                             plan.withPending(hold.pending()),
                             outcome,
@@ -383,8 +388,8 @@ public final class TopologyReconciler implements AutoCloseable {
                     || outcome.done() > 0) {
                 onChange.run();
             }
-            // RabbitMQ 3.10 does not notify a consumer if its queue is recreated immediately, so wait for the next
-            // resync.
+            // Stop if nothing changed. Also, after a queue with a consumer was deleted, wait for the next resync.
+            // RabbitMQ 3.10 does not notify the consumer if its queue is recreated immediately.
             if ((outcome.done() == 0 && !runAgain) || plan.replacesConsumedQueue()) {
                 return false;
             }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates the {@link TopologyState} after each reconciliation and logs what has changed. Except for {@link #blocked},
- * it is used only by the topology thread.
+ * Updates the {@link TopologyState} after each reconciliation and logs what has changed. Only the topology thread uses
+ * this class, except for {@link #blocked}.
  */
 final class TopologyReport {
 
@@ -27,7 +27,7 @@ final class TopologyReport {
     private final TopologySettings settings;
     private final Clock clock;
     private final DeduplicatingLogger warnings = new DeduplicatingLogger(TopologyReconciler.class, "topology");
-    /** RabbitMQ's resource alarm at the last poll, or empty. */
+    /** The description of RabbitMQ's disk or memory alarm at the last poll, or an empty string. */
     private String alarm = "";
 
     /**
@@ -54,8 +54,8 @@ final class TopologyReport {
     }
 
     /**
-     * Reports a blocked connection. It is called on the connection's thread, because the topology thread may be stuck
-     * publishing.
+     * Reports a blocked connection. This method is called on the connection's thread, because the topology thread may
+     * be stuck publishing.
      */
     void blocked(String reason) {
         state.status(last -> last.withAlarm(clock.instant(), "RabbitMQ takes no kanban: it is " + reason));

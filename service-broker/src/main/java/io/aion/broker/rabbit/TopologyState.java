@@ -36,7 +36,7 @@ final class TopologyState {
         this.common = TopologyCompiler.compile(ServicesFile.empty(), settings.limits());
     }
 
-    /** Sets the common topology as the desired one, unless a file is already known. */
+    /** Sets the baseline as the desired topology, unless a file is already known. */
     synchronized void desireCommon() {
         if (file == null) {
             desired = common;
@@ -44,8 +44,8 @@ final class TopologyState {
     }
 
     /**
-     * Returns whether this is the common topology. Other objects must then be kept, since they may belong to the file
-     * not yet loaded.
+     * Returns whether this is the baseline. While the baseline is desired, no other object may be deleted, because the
+     * file that has not been loaded yet may need it.
      */
     boolean isCommon(Topology topology) {
         return topology == common;
@@ -82,7 +82,10 @@ final class TopologyState {
         return desired;
     }
 
-    /** Returns the file of a topology, or empty if it has none or is no longer the desired one. */
+    /**
+     * Returns the file from which a topology was compiled, or empty if there is none or the topology is no longer
+     * desired.
+     */
     synchronized Optional<ServicesFile> fileOf(Topology topology) {
         return Optional.ofNullable(file).filter(_ -> topology == desired);
     }

@@ -7,13 +7,13 @@ import java.util.List;
  * The status of the RabbitMQ topology.
  *
  * @param at the time of the last poll; {@link Instant#EPOCH} before the first
- * @param reachable whether RabbitMQ responded to it
+ * @param reachable whether RabbitMQ responded to the last poll
  * @param inPlace whether everything that the current services.yml needs is declared and bound
- * @param draining the queues that were removed from services.yml
+ * @param draining the queues that were removed from services.yml, and still exist
  * @param refused the objects that can't be created, with the reason
  * @param pending the changes in progress
- * @param settings how RabbitMQ's settings differ from those that AION ships
- * @param settingsNotSeen the settings that AION can't check
+ * @param settings one sentence for each RabbitMQ setting that differs from AION's recommended configuration
+ * @param settingsNotSeen one sentence for each RabbitMQ setting that AION can't check
  * @param trouble why RabbitMQ is unreachable; otherwise empty
  * @param alarm why RabbitMQ accepts no messages, such as a full disk or an outage; otherwise empty
  */
@@ -61,7 +61,7 @@ public record TopologyStatus(
                 now, true, inPlace, draining, refused, pending, settings, ServerSettings.UNCHECKABLE, "", alarm);
     }
 
-    /** Returns whether nothing has changed that listeners need to know. */
+    /** Returns whether {@code reachable} and {@code inPlace}, the fields that listeners react to, are unchanged. */
     boolean sameStateAs(TopologyStatus before) {
         return reachable == before.reachable && inPlace == before.inPlace;
     }

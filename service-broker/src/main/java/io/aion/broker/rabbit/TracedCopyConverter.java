@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts the copies of traced messages from one virtual host to entries of the kanban log, AION's message history.
- * The copies come from bridges: queues that forward the output of a microservice with {@code traced: yes}.
+ * Converts the copies of traced messages from one virtual host to entries of the kanban log, AION's message history. A
+ * microservice with {@code traced: yes} publishes to bridges. A bridge is a queue that forwards each message to its
+ * real queue, and a copy to the queue that this route reads.
  */
 final class TracedCopyConverter implements QueueRelay.Route {
 
@@ -75,8 +76,8 @@ final class TracedCopyConverter implements QueueRelay.Route {
         // Drop RabbitMQ's own headers, and CC and BCC, by which it would route the copy to further queues.
         headers.keySet().removeIf(name -> name.startsWith("x-") || name.equals("CC") || name.equals("BCC"));
         headers.put(TrailHeaders.NUMBER, traced.number());
-        // Keep the send time only if this microservice has set it. One that forwards the headers it received also
-        // forwards a stale time.
+        // Keep the send time only if this microservice has set it. A microservice that passes on the headers it
+        // received also passes on an old time.
         if (!traced.service().equals(properties.getAppId()) || !headers.containsKey(TrailHeaders.SENT)) {
             headers.put(TrailHeaders.SENT, Micros.of(sendTime(forwardedAt)));
         }

@@ -15,7 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/** Prepares AION's virtual host and its users, once after each start or outage of RabbitMQ. */
+/**
+ * Prepares AION's virtual host and its users, once after each start or outage of RabbitMQ. Also reads RabbitMQ's disk
+ * and memory usage.
+ */
 final class VirtualHost {
 
     private static final Logger log = LoggerFactory.getLogger(VirtualHost.class);

@@ -16,7 +16,9 @@ final class AutoReconnectConnection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AutoReconnectConnection.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-    /** The timeout for RabbitMQ's responses. It is short, because the reconciler also has to supervise processes. */
+    /**
+     * The timeout for RabbitMQ's responses. It is short, because the calling thread also has to supervise processes.
+     */
     private static final int TIMEOUT_MILLIS = 5_000;
 
     private final ConnectionFactory factory;
@@ -44,6 +46,7 @@ final class AutoReconnectConnection implements AutoCloseable {
         return connection;
     }
 
+    /** Returns the connection, or empty while it is down. */
     Optional<Connection> current() {
         return Optional.ofNullable(current).filter(Connection::isOpen);
     }

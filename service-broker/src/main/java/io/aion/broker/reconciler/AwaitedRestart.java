@@ -30,6 +30,7 @@ public final class AwaitedRestart {
         List<CompletableFuture<Void>> requests = startedBefore(instances, service, requestedAt).stream()
                 .map(view -> instances.intervene(
                         List.of(new InstanceNumber(service, view.number())),
+                        // An instance is "draining" if it was removed from services.yml. DRAIN stops it for good.
                         view.state().equals("draining") ? Intervention.DRAIN : Intervention.RESTART))
                 .toList();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();

@@ -17,6 +17,7 @@ final class BacklogCache {
 
     private final QueueWatch queues;
     private final Map<InstanceNumber, Backlog> backlogs = new HashMap<>();
+    /** The ID of each run at the last refresh, followed by whether the run was alive. */
     private Set<String> runsSeen = Set.of();
 
     BacklogCache(QueueWatch queues) {
@@ -33,13 +34,13 @@ final class BacklogCache {
     }
 
     /**
-     * Reads the queues that are unknown, or whose instance has just ended. Call this after observing the runs, so that
-     * ended runs have released their kanban.
+     * Reads the queues whose state is unknown, or whose instance has just ended. Call this after observing the runs, so
+     * that RabbitMQ has requeued the kanban of ended runs.
      *
      * @param all whether to read every queue
-     * @param hinted the services that were just sent a kanban, whose queues are read too
-     * @param evaluating the instances whose last run has ended, but may or may not have made progress on its queue.
-     *     Their queues are read too
+     * @param hinted the services that were just sent a kanban; their queues are read too
+     * @param evaluating the instances whose last run has not been judged a success or a failure yet; their queues are
+     *     read too
      */
     void refresh(ResolvedFile file, List<Run> runs, boolean all, Set<String> hinted, Set<InstanceNumber> evaluating) {
         Map<InstanceNumber, String> names = new HashMap<>();

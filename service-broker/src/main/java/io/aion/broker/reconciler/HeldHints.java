@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Schedules queue checks for activation hints, which signal that a kanban was sent to a service, and decides when to
- * release (acknowledge) them. A service gets no further hint until then. A hint may arrive milliseconds before its
- * kanban, which is written to disk first, so the queue is checked several times.
+ * Schedules queue checks for activation hints, and decides when to release (acknowledge) each hint. A hint signals that
+ * a kanban was sent to a service. The service gets no further hint until the last one is released. A hint may arrive
+ * milliseconds before its kanban, which is written to disk first, so the queue is checked several times.
  *
- * <p>A hint is released after the last check, or as soon as it has caused a start. A service with no instance left to
- * start keeps its hint, so that its kanban trigger no further checks.
+ * <p>A hint is released after the last check, or as soon as it has caused a start. If a service has no instance left to
+ * start, its hint is not released, so that its kanban trigger no further checks.
  */
 final class HeldHints {
 
@@ -73,7 +73,7 @@ final class HeldHints {
      *
      * @param checked the services that were just checked
      * @param started the services of which an instance was started
-     * @param idle whether a kanban could start an instance of the service
+     * @param idle tests whether a kanban could start an instance of the service
      */
     Optional<Instant> release(Set<String> checked, Set<String> started, Predicate<String> idle, Instant now) {
         Optional<Instant> next = Optional.empty();
@@ -89,7 +89,7 @@ final class HeldHints {
                 continue;
             }
             if (checked.contains(service)) {
-                // Check at 10%, 40% and 100% of the pause.
+                // Check at 10%, 40% and 100% of the hold time.
                 Duration later = age.multipliedBy(3).plus(pause.dividedBy(10));
                 hint = new HeldHint(hint.since(), hint.since().plus(later.compareTo(pause) < 0 ? later : pause));
                 held.put(service, hint);

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Consumes activation hints, which signal that a kanban was sent to a service, from the {@code activate.} queues. A
- * hint stays unacknowledged until it is released, so a busy service causes no further deliveries. Its queue keeps only
- * the newest hint and delivers it after the release.
+ * hint stays unacknowledged until it is released, so a busy service causes no further deliveries. Meanwhile, the
+ * service's hint queue keeps only the newest hint, which it delivers after the release.
  */
 final class HintConsumer {
 
@@ -90,6 +90,7 @@ final class HintConsumer {
                 tag -> cancelled.add(service));
     }
 
+    /** Acknowledges the hint of a service, so that its next hint can be delivered. */
     void release(String service) {
         Long tag = deliveryTags.remove(service);
         Channel open = channel;

@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
  * <p>A single thread works in <em>passes</em>. In each <em>round</em> of a pass, it observes the runs, computes an
  * {@link InstancePlan} and executes it. The thread wakes on a changed file, an ended run, a scheduled time, or a
  * <em>hint</em>, a signal that a kanban was sent to a microservice that may have to start. A <em>full pass</em> checks
- * everything. It follows {@link #wake}, and also runs periodically as the <em>resync</em>.
+ * everything. A full pass runs after {@link #wake}, and also periodically as the <em>resync</em>.
  *
  * <p>Of several service brokers, only the leader acts, and the others stand by. A <em>term</em> identifies one period
  * of leadership.
@@ -141,7 +141,10 @@ public final class InstanceReconciler implements AutoCloseable {
         onPass = listener;
     }
 
-    /** Sets the listener that receives the long-running instances after each pass. It must not block. */
+    /**
+     * Sets the listener that receives, after each pass, the instances that have run long enough to need no hints. It
+     * must not block.
+     */
     public void onLongRunning(Consumer<Set<Names.Instance>> listener) {
         onLongRunning = listener;
     }
@@ -172,8 +175,8 @@ public final class InstanceReconciler implements AutoCloseable {
     }
 
     /**
-     * Returns all desired and remaining instances as last observed, with the durations in their reasons measured until
-     * now.
+     * Returns the last observed state of all desired instances, and of removed ones that still have a run. A duration
+     * in the explanation of a state is measured until now.
      */
     public List<InstanceView> instances() {
         UnaryOperator<Instant> toWall = clock.dates();
@@ -183,7 +186,7 @@ public final class InstanceReconciler implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns all desired and remaining instances with the facts that explain their state. */
+    /** Returns the same instances as {@link #instances}, with the facts that explain their state. */
     public List<InstanceFacts> facts() {
         UnaryOperator<Instant> toWall = clock.dates();
         return facts.stream().map(each -> each.toWallClock(toWall)).toList();
@@ -318,8 +321,8 @@ public final class InstanceReconciler implements AutoCloseable {
     }
 
     /**
-     * Returns the instances that have run for so long that it pays to stop their hints, which a running instance does
-     * not need.
+     * Returns the instances that have run for long enough to switch off their hints. A running instance needs no hints,
+     * but switching them off is not worthwhile for a short run.
      */
     private Set<Names.Instance> longRunning(List<InstanceStatus> all, Instant now) {
         return all.stream()

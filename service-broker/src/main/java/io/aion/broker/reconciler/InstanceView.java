@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of its microservice
  * @param number the instance number, from 1
- * @param copy the copy number, from 1; higher only with {@code multiple}
+ * @param copy the number among the concurrent copies of this instance, from 1. Only a microservice with
+ *     {@code multiple} has several
  * @param mode {@code always}, {@code on-demand}, {@code interval} or {@code startup}
  * @param state {@code running}, {@code starting}, {@code waiting}, {@code stopped}, {@code backing-off},
  *     {@code draining}, {@code no-command} or {@code failed}
@@ -22,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param up whether its process or container is known to be running
  * @param since when the current run began or the last one ended
  * @param restarts the number of starts after an unrequested exit
- * @param failures the number of consecutive failed runs; reset when a run succeeds or clearly outlasts them
- * @param stuck null unless it runs but handles none of its waiting kanban, or waits for its remote system
+ * @param failures the number of consecutive failed runs; reset when a run succeeds, or lasts clearly longer than the
+ *     failed runs
+ * @param stuck the details if the instance runs, but handles none of its waiting kanban or waits for its remote system;
+ *     otherwise null
  * @param skipped the number of scheduled starts that were skipped because it was still running
  * @param lastExit how its last run ended
  * @param nextTry the time of the next automatic start, if known
@@ -72,8 +75,8 @@ public record InstanceView(
      *
      * @param since when it last made progress
      * @param kanban the ID of its oldest unfinished kanban; empty if unknown
-     * @param flow the flow of that kanban; empty if unknown
-     * @param outage the outage of its remote system that it reports; otherwise empty
+     * @param flow the flow (the trace ID) of that kanban; empty if unknown
+     * @param outage the outage of its remote system, as the instance reports it; empty if there is none
      */
     public record StuckView(Instant since, String kanban, String flow, String outage) {}
 

@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BinaryOperator;
 
 /**
- * Collects the events that the service broker must consider when it next plans which instances to start and stop: an
- * operator's request to restart or drain an instance, and a change to the files of a failing program, which cancels its
- * backoff.
+ * Collects the events that the service broker must consider when it next plans which instances to start and stop. One
+ * kind is an operator's request to restart or drain an instance. The other is a change to the files of a failing
+ * program, which cancels the program's backoff.
  */
 final class Interventions {
 
@@ -38,7 +38,7 @@ final class Interventions {
     }
 
     /**
-     * Checks whether the programs of failing instances have changed since the last call.
+     * Submits an intervention for each failing instance whose program has changed since the last call.
      *
      * @param failing how each failing instance is started, which identifies its program
      */
@@ -64,6 +64,7 @@ final class Interventions {
             if (!request.done().isCancelled()) {
                 taken.add(request);
                 for (InstanceNumber key : request.numbers()) {
+                    // The enum constants are declared in ascending order of precedence.
                     all.merge(key, request.what(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                 }
             }

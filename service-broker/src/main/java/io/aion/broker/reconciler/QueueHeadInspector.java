@@ -28,20 +28,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Inspects the first kanban (message) of a queue whose instance has exited. If the request names that kanban and it has
- * been delivered too often, it is parked in the dead-letter queue. The caller then closes the channel, which requeues
- * the rest.
+ * Inspects the first kanban of a queue whose instance has exited, in order to remove a kanban that crashes every run of
+ * the program. If the request names that kanban and it has been delivered too often, it is moved to the dead-letter
+ * queue ("parked"). The caller then closes the channel, which requeues the other fetched kanban.
  *
- * <p>This removes a kanban that crashes every run, that is, every start of the instance's program. When a run ends,
- * RabbitMQ requeues its unacknowledged kanban. Fetching only the first of them would change their order (see {@link
- * #FETCH_SIZE}). Further kanban are therefore fetched in steps, until a step ends with one that was never delivered
- * before.
+ * <p>When a run ends, RabbitMQ requeues its unacknowledged kanban. Fetching only the first of them would change their
+ * order (see {@link #FETCH_SIZE}). Further kanban are therefore fetched in steps, until the last kanban of a step is
+ * one that was never delivered before.
  */
 final class QueueHeadInspector {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueHeadInspector.class);
     /**
-     * The timeout for a delivery. It usually takes tens of milliseconds, but never comes if another consumer is active.
+     * The timeout for a delivery. A delivery usually takes tens of milliseconds, but never comes if another consumer is
+     * active.
      */
     private static final int DELIVERY_MILLIS = 1_000;
 
@@ -50,8 +50,8 @@ final class QueueHeadInspector {
      * this size.
      *
      * <p>RabbitMQ (tested on 4.3) puts a requeued kanban behind those requeued earlier. To keep the order, an
-     * inspection must fetch and requeue all that the last run requeued. It should not fetch more: if the next run ends
-     * before receiving those extra kanban, they overtake the ones that it requeues.
+     * inspection must fetch and requeue all kanban that the last run requeued. It should not fetch more: if the next
+     * run ends before receiving those extra kanban, they overtake the kanban which that run requeues.
      */
     private static final int FETCH_SIZE = 64;
 
@@ -107,11 +107,12 @@ final class QueueHeadInspector {
     }
 
     /**
-     * Fetches the kanban of a step with a new consumer. RabbitMQ 3.10 requeues in the order of the consumer tags, so
-     * 100 is added to make the tags sort by step.
+     * Fetches the kanban of a step with a new consumer, and returns its tag. RabbitMQ 3.10 requeues in the order of the
+     * consumer tags. Adding 100 gives all tags three digits, so that they sort by step.
      */
     private String fetch(int step) throws IOException {
         long fetched = stepEnd;
+        // The sizes are 64, then 1, 2, 4 and so on, up to 64.
         int size = step == 0 ? FETCH_SIZE : Math.clamp(fetched - FETCH_SIZE + 1, 1, FETCH_SIZE);
         stepEnd = fetched + size;
         channel.basicQos(size);
@@ -161,7 +162,10 @@ final class QueueHeadInspector {
                         request.reason());
     }
 
-    /** Identifies a kanban. Its delivery count is -1 (unknown) if it was redelivered by a queue that does not count. */
+    /**
+     * Returns the ID and the delivery count of a kanban. The count is -1 (unknown) if the kanban was redelivered by a
+     * queue that does not count deliveries.
+     */
     private static Head head(Delivery delivery) {
         Map<String, Object> headers = delivery.getProperties().getHeaders();
         @Nullable Object count = headers == null ? null : headers.get(DELIVERIES);

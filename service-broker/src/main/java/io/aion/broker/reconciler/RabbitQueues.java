@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads queues over AMQP. Depths come from passive declarations, which are exact, whereas the management API lags by up
- * to 5 s.
+ * Accesses the queues of instances over AMQP. Depths come from passive declarations, which are exact, whereas the
+ * management API lags by up to 5 s.
  *
- * <p>To inspect the first kanban, it consumes on a temporary channel and closes that. Only this requeues at the head on
- * both RabbitMQ 3.10 and 4.3: a nack requeues at the tail on 3.10, and {@code basic.get} is not allowed with a single
- * active consumer.
+ * <p>To inspect the first kanban, this class consumes on a temporary channel and then closes the channel. No other way
+ * requeues at the head of the queue on both RabbitMQ 3.10 and 4.3. A nack requeues at the tail on 3.10, and
+ * {@code basic.get} is not allowed with a single active consumer.
  */
 public final class RabbitQueues implements QueueWatch {
 
@@ -41,7 +41,7 @@ public final class RabbitQueues implements QueueWatch {
 
     private static final Duration REQUEUE_WAIT = Duration.ofSeconds(3);
     /**
-     * The shorter wait after an inspection that got no kanban, since the queue may have another consumer that never
+     * The shorter timeout after an inspection that got no kanban, since the queue may have another consumer that never
      * leaves.
      */
     private static final Duration SHORT_REQUEUE_WAIT = Duration.ofMillis(500);
@@ -62,8 +62,8 @@ public final class RabbitQueues implements QueueWatch {
      * Starts connecting in the background.
      *
      * @param isNew tests whether a queue is too new to use; it is then reported as missing without asking RabbitMQ
-     * @param lastTotal returns the last known total of a queue, or -1; unlike a passive declaration, it includes
-     *     unacknowledged kanban
+     * @param lastTotal returns the last known number of messages in a queue, or -1. Unlike the depth from a passive
+     *     declaration, this number includes unacknowledged kanban
      * @param onConnect called from any thread after each successful connect
      */
     public RabbitQueues(

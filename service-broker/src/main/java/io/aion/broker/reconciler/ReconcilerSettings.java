@@ -14,7 +14,9 @@ import java.time.Duration;
  */
 public record ReconcilerSettings(Duration resync, Duration hintPause, Duration hintFor, Limits limits) {
 
-    /** The default settings. The hint pause of 100 ms limits the load from a busy service that has an idle instance. */
+    /**
+     * The default settings. Holding a hint for 100 ms limits the load from a busy service that has an idle instance.
+     */
     public static final ReconcilerSettings DEFAULT = new ReconcilerSettings(
             Duration.ofSeconds(2), Duration.ofMillis(100), Duration.ofSeconds(10), Limits.DEFAULT);
 }

@@ -33,7 +33,10 @@ import java.util.stream.Collectors;
  */
 record ResolvedFile(ServicesFile file, Map<InstanceNumber, ResolvedLaunch> launches) {
 
-    /** Resolves how each instance is started. A rule runs inside AION (it is "hosted"), and so has nothing to start. */
+    /**
+     * Resolves how each instance is started. A rule is a microservice that is hosted inside AION, so it has no program
+     * to start.
+     */
     static ResolvedFile of(ServicesFile file, LaunchResolver launches) {
         Map<InstanceNumber, ResolvedLaunch> all = new LinkedHashMap<>();
         for (Microservice service : file.microservices().values()) {

@@ -23,7 +23,7 @@ final class RunTimeConverter {
         this.clock = clock;
     }
 
-    /** A date that the runtime reported for a run. */
+    /** A wall-clock time that the runtime reported for a run. */
     private record ReportedTime(String runId, Instant date) {}
 
     List<Run> convert(List<Run> observed) {
@@ -38,6 +38,7 @@ final class RunTimeConverter {
                     return run.withTimes(started, end);
                 })
                 .toList();
+        // Forget the times that are no longer reported.
         converted = reported;
         return runs;
     }

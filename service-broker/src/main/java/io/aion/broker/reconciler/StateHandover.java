@@ -23,8 +23,8 @@ public record StateHandover(Path data) {
     private static final Logger LOG = LoggerFactory.getLogger(StateHandover.class);
 
     /**
-     * Moves the states that are no longer in use. Returns the desired instances, except those still waiting for their
-     * state.
+     * Moves the saved state of each renamed instance whose old program has exited. Returns the desired instances,
+     * except those that are still waiting for their state.
      */
     List<DesiredInstance> handOver(ResolvedFile file, List<Run> runs) {
         List<DesiredInstance> desired = new ArrayList<>(file.desiredInstances());

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls status-kanban for stuck queues. Only status-kanban knows, from the log, how long a handler usually takes and
- * whether it reports progress. While it is unreachable, no queue counts as stuck.
+ * Polls the service status-kanban for stuck queues. Only that service knows, from the kanban log, how long a handler
+ * usually takes and whether the handler reports progress. While status-kanban is unreachable, no queue counts as stuck.
  */
 public final class StuckQueuePoller implements AutoCloseable {
 

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  */
 public final class CyclePriority {
 
-    /** The longest cycle that needed a real-time priority in measurements. */
+    /** The longest cycle that counts as short. In measurements, no longer cycle needed a real-time priority. */
     private static final long SHORT_CYCLE_MICROS = 1_000;
 
     private static final String DEFAULT_PRIORITY = "10";
@@ -44,7 +44,7 @@ public final class CyclePriority {
     /**
      * Returns a warning if the microservice lacks a needed priority or requests a forbidden one.
      *
-     * @param allowed whether AION's processes may use the given priority
+     * @param allowed tests whether AION's processes may use the given priority
      */
     static Optional<Fault> warning(Microservice service, Predicate<String> allowed) {
         Optional<String> requested = requested(service);
@@ -66,8 +66,8 @@ public final class CyclePriority {
     }
 
     /**
-     * Tests a priority by running {@code chrt}, since it depends on limits, capabilities and the cgroup. A timeout
-     * counts as allowed.
+     * Returns whether AION's processes may use a priority. The answer depends on resource limits, capabilities and the
+     * cgroup, so this method tries it with {@code chrt}. A timeout counts as allowed.
      */
     static boolean isAllowed(String priority) {
         try {

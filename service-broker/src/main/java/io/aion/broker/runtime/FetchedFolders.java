@@ -13,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Redirects the paths of a worker's microservice to the folders fetched from the master. Each version has its own
- * directory, so an update restarts the microservice and does not touch the files of the running instance.
+ * Redirects a microservice's paths to the program folders that this device, a worker, has fetched from its master
+ * device. Each version of a folder has its own directory. An update therefore changes the paths, which restarts the
+ * microservice, and does not touch the files of the running instance.
  *
  * @param versions the directory of each fetched version, by the path in services.yml
  */
@@ -37,7 +38,7 @@ record FetchedFolders(Map<Path, Path> versions) {
         for (Map.Entry<String, String> pin :
                 ProgramFolders.pinned(service, file.programs()).entrySet()) {
             if (ProgramFolders.copiedPath(pin.getKey()).isPresent()) {
-                continue; // it is copied to its original path
+                continue; // such a folder is copied to its configured path, and needs no redirect
             }
             Path version = store.version(pin.getValue());
             if (!Files.isDirectory(version)) {

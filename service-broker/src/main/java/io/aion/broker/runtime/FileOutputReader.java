@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 
 /**
  * Reads the output of a process from a saved position, including files that have been rotated since. A position is
- * {@code ID-OFFSET}: the ID of the output, and a byte offset that keeps counting across rotations. The current file
- * starts at the offset {@code origin.cut()}.
+ * {@code ID-OFFSET}: the ID of the output, and a byte offset that keeps counting across rotations. {@link FileOrigin}
+ * tells at which offset the current file starts.
  */
 final class FileOutputReader implements OutputReader {
 
@@ -62,7 +62,7 @@ final class FileOutputReader implements OutputReader {
         }
     }
 
-    /** One file, which starts at the offset {@code from} of the whole output. */
+    /** One file of the output, with the offset at which it starts in the whole output. */
     private record Part(Path file, long from, long size) {}
 
     @Override
@@ -137,7 +137,8 @@ final class FileOutputReader implements OutputReader {
     }
 
     /**
-     * Returns the length of the complete lines. A line longer than the buffer is split where no secret is cut in half.
+     * Returns the length of the complete lines in bytes. A line longer than the buffer is split at a point that cuts no
+     * secret in half, if there is one.
      */
     private int completeLength(byte[] bytes) {
         for (int i = bytes.length; i > 0; i--) {

@@ -10,21 +10,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills built-in connectors that hang, which the planner then treats as a crash. Each connector increments a counter in
- * an in-memory file ({@code readymade/heartbeat.py}), to avoid disk wear. A process without that file is still starting
- * or is a user program, and is never killed.
+ * Kills built-in connectors that hang. The service broker then treats the exit as a crash, and restarts them. Each
+ * connector increments a heartbeat counter (see {@code readymade/heartbeat.py}). The counter is in an in-memory file,
+ * to avoid disk wear. A process without that file is still starting or is a user's program, and is never killed.
  */
 final class HangWatch {
 
     /**
-     * The check interval. Silence is counted in checks, so that a pause of the whole machine is not mistaken for a
-     * hang.
+     * The check interval. Each check adds this much to the time without a heartbeat. No clock is read, so that a pause
+     * of the whole machine is not mistaken for a hang.
      */
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(HangWatch.class);
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    /** The factor on the limit for a process that is running or waiting for CPU or disk, since it may only be slow. */
+    /**
+     * The factor on the timeout for a process that is running or waiting for CPU or disk, since it may only be slow.
+     */
     private static final int BUSY_FACTOR = 5;
 
     /** A value of the heartbeat counter, and how long it has been unchanged. */
@@ -46,6 +48,7 @@ final class HangWatch {
             }
             long pid = run.pid().getAsLong();
             ProcessTable.memoryFile(pid, "aion-heartbeat").ifPresent(beat -> {
+                // Time counts more slowly for a busy process. A new counter value resets it.
                 Duration length = byRun.get(run.runId()) instanceof Silence last
                                 && last.beat().equals(beat)
                         ? last.length().plus(ProcessTable.isBusy(pid) ? INTERVAL.dividedBy(BUSY_FACTOR) : INTERVAL)

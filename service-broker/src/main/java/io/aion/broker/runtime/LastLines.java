@@ -48,6 +48,7 @@ final class LastLines implements AutoCloseable {
      */
     List<String> read(int lines, List<String> secrets) throws IOException {
         List<String> found = new ArrayList<>();
+        // A final line break does not start another line.
         long end = length > 0 && bytes(length - 1, 1)[0] == '\n' ? length - 1 : length;
         int remaining = MAX_BYTES;
         while (length > 0 && end >= 0 && found.size() < lines) {
@@ -106,6 +107,7 @@ final class LastLines implements AutoCloseable {
                 while (buffer.hasRemaining() && part.channel().read(buffer, part.from() + offset) > 0) {
                     offset = position + buffer.position() - partStart;
                 }
+                // Skip any bytes that could not be read.
                 buffer.position(buffer.limit()).limit(count);
             }
             partStart += part.length();

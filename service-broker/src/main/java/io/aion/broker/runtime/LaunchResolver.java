@@ -13,13 +13,13 @@ import java.util.List;
  */
 public interface LaunchResolver {
 
-    /** Returns the launch of one instance, or the reason why it can't be started. */
+    /** Returns the launch of one instance, or the reason why the instance can't be started. */
     ResolvedLaunch resolve(ServicesFile file, Microservice service, int number);
 
     /**
-     * Returns the environment variables of an instance. They name its real output queues even with {@code traced: yes},
-     * for which a launch substitutes queues that log and forward each message. This method can be called before
-     * RabbitMQ has a user for microservices.
+     * Returns the environment variables of an instance. They name the instance's real output queues even with
+     * {@code traced: yes}. Only the launch replaces those with queues that log and forward each message. This method
+     * can be called before RabbitMQ has a user for microservices.
      *
      * @throws IOException if a secret is missing
      */

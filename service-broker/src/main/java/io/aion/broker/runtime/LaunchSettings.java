@@ -14,8 +14,8 @@ import java.util.function.Supplier;
  * @param servicesDir the folder in which relative commands are looked up, {@code AION_SERVICES_DIR}
  * @param deviceName the device name to use if services.yml has none
  * @param rabbitmqUrl supplies the AMQP URL for microservices; empty until it is known
- * @param given additional variables, such as {@code KANBAN_ADDR} and {@code REDIS_HOST}
- * @param anew the variables that override those of services.yml
+ * @param given the variables that every instance gets, such as {@code KANBAN_ADDR} and {@code REDIS_HOST}
+ * @param anew computes the variables that override those of services.yml
  */
 public record LaunchSettings(
         Path home,
@@ -46,7 +46,7 @@ public record LaunchSettings(
         return base.with(anew.compute(service, number, base.all()));
     }
 
-    /** Returns the name of this device. */
+    /** Returns the name of this device: the one in services.yml, or else the default. */
     public String device(ServicesFile file) {
         return file.deviceName().isEmpty() ? deviceName : file.deviceName();
     }

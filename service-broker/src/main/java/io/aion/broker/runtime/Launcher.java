@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the process for a launch: its wrapper script, which records the exit code, and its session, output and
- * environment.
+ * Builds the process that starts a microservice instance. The program runs in a wrapper script, which records its exit
+ * code. This class also sets up the session, the output file and the environment.
  */
 final class Launcher {
 
@@ -69,6 +69,7 @@ final class Launcher {
     ProcessBuilder builder(ProcessLaunch launch, RunFolder folder, String runId) {
         List<String> command = new ArrayList<>();
         setsid.ifPresent(command::add);
+        // The script's first argument tells it whether it has a session of its own.
         command.addAll(List.of("sh", script.toString(), setsid.isPresent() ? "session" : "alone"));
         command.add(folder.path().toString());
         command.addAll(launch.command());

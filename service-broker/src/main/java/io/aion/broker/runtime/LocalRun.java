@@ -30,11 +30,12 @@ final class LocalRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalRun.class);
 
-    /** The poll interval. Processes that are not children of this one can't be awaited. */
+    /** The poll interval. Polling is needed, because a process can wait only for its own children. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     /** How long the wrapper script may take to record the exit code. */
     private static final Duration EXIT_CODE_WAIT = Duration.ofSeconds(5);
 
+    /** How much of the last output is kept with the exit. */
     private static final int LAST_LINES = 3;
     private static final int LAST_CHARACTERS = 500;
 
@@ -48,7 +49,10 @@ final class LocalRun {
     private volatile Optional<Pid> wrapper = Optional.empty();
     private volatile Optional<Pid> pid = Optional.empty();
     private volatile boolean mainProcessGone;
-    /** Whether the program has outlived its wrapper, whose PID may since have become the ID of another session. */
+    /**
+     * Whether the program has outlived its wrapper. The wrapper's PID may then have been reused as the ID of another
+     * session.
+     */
     private volatile boolean orphaned;
 
     private volatile boolean stopping;
@@ -79,8 +83,8 @@ final class LocalRun {
     }
 
     /**
-     * Adopts a run of an earlier service broker and returns whether it is alive. If not, its exit is available
-     * immediately.
+     * Adopts a run that an earlier service broker started, and returns whether the run is alive. If it is not, its exit
+     * is recorded before this method returns.
      */
     boolean adopt() {
         Optional<Pid> recorded = folder.pid();
@@ -161,6 +165,7 @@ final class LocalRun {
         return pid;
     }
 
+    /** Returns the program's process if it is alive. */
     private Optional<Entry> main() {
         return programPid().flatMap(LocalRun::living);
     }
@@ -215,7 +220,7 @@ final class LocalRun {
         onChange.run();
     }
 
-    /** Stops the run in a new thread, which ends when the run has. */
+    /** Stops the run in a new thread, and returns that thread, which ends when the run has ended. */
     Thread beginStop() {
         stopping = true;
         return Thread.ofVirtual().name("stop " + record.id()).start(() -> Threads.untilInterrupted(this::stop));
@@ -236,8 +241,8 @@ final class LocalRun {
     }
 
     /**
-     * Sends SIGTERM to all processes and then SIGKILL, and returns whether SIGTERM was enough. The wrapper exits last,
-     * by itself.
+     * Sends SIGTERM to all processes, and SIGKILL after the stop timeout. Returns whether SIGTERM was enough. The
+     * wrapper is left to exit last, and is killed only if it does not.
      */
     private boolean terminateAll() throws InterruptedException {
         Set<Long> signalled = new HashSet<>();

@@ -37,7 +37,10 @@ public final class LocalRuntime implements InstanceRuntime {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalRuntime.class);
 
-    /** A process starts at most this long after its record is written. A larger difference means that the clock was set. */
+    /**
+     * A process starts at most this long after its record is written. A larger difference means that the wall clock was
+     * changed.
+     */
     private static final Duration START_TOLERANCE = Duration.ofSeconds(5);
 
     private final LocalRuntimeSettings settings;
@@ -191,7 +194,8 @@ public final class LocalRuntime implements InstanceRuntime {
     }
 
     /**
-     * Terminates the last line of the previous run, in case that failed when the run ended, for example on a full disk.
+     * Ends the last output line of the previous run. That normally happens when the run ends, but may have failed, for
+     * example on a full disk.
      */
     private static void endLine(InstanceId id, OutputLog output) {
         try {

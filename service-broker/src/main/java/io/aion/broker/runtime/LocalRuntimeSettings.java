@@ -26,8 +26,9 @@ public record LocalRuntimeSettings(
     private static final long MEGABYTE = 1024 * 1024;
 
     /**
-     * Returns the defaults. The stop limit matches that of container engines, the output of twenty instances takes
-     * about 400 MB at most, and a size check costs one system call per instance.
+     * Returns the default settings. The stop timeout of 10 s matches that of container engines. With three rotated
+     * files of 5 MB, the output of twenty instances takes about 400 MB at most. A size check is cheap: one system call
+     * per instance.
      */
     public static LocalRuntimeSettings in(Path home, Optional<Path> javaHome) {
         return new LocalRuntimeSettings(home, Duration.ofSeconds(10), 5 * MEGABYTE, 3, Duration.ofSeconds(5), javaHome);

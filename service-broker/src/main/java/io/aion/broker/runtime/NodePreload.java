@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Lets aion-core's Node.js client connect to RabbitMQ 4.1 and newer, which rejects the 4,096-byte frames of amqplib
- * 0.8.
+ * Lets the Node.js client of AION's predecessor aion-core connect to RabbitMQ 4.1 and newer. That client uses amqplib
+ * 0.8, whose frame size of 4,096 bytes these versions reject.
  *
  * <p>amqplib accepts a {@code frameMax} parameter in its URL, but AION can't pass that URL to every program: pika
  * rejects it, and Spring Boot reads the parameter as part of the virtual host. A preload script therefore adds the
@@ -17,7 +17,6 @@ import java.util.Map;
  */
 public final class NodePreload {
 
-    /** The name of the script's file. */
     public static final String FILE = "amqp-frame-size.cjs";
 
     /** The source of the preload script. */
@@ -42,7 +41,7 @@ public final class NodePreload {
     /** Returns the variables with the option that loads the script from this folder. */
     public static Variables load(Variables variables, String folder) {
         String script = folder + "/" + FILE;
-        // Node.js understands quotes in this variable only since version 12.
+        // Quote the path only if necessary, because Node.js understands quotes in this variable only since version 12.
         String option = "--require "
                 + (script.matches("[\\w./-]+") ? script : '"' + script.replaceAll("[\"\\\\]", "\\\\$0") + '"');
         return variables.with(Map.of(VARIABLE, (variables.all().getOrDefault(VARIABLE, "") + " " + option).strip()));

@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the folders left by programs that AION started before its own restart and no longer supervises. Each
- * {@link RunFolder} holds an instance's console output, which stays readable while the microservice is in services.yml.
- * Once the microservice is removed, its folders are deleted, because they also contain its secrets. Not thread-safe.
+ * Tracks the leftover folders of runs that the service broker did not adopt when it started, such as runs from before a
+ * reboot. Each {@link RunFolder} holds an instance's console output, which stays readable while the instance is in
+ * services.yml. Once the instance is removed, its folder is deleted, because the folder also contains secrets. Not
+ * thread-safe.
  */
 final class OldRuns {
 
@@ -38,7 +39,8 @@ final class OldRuns {
     /**
      * Deletes the folders of removed instances.
      *
-     * @param known the instances that have been started again, whose folders the runtime manages itself
+     * @param known the instances that have a run again; the runtime manages their folders itself
+     * @param desired the instances in services.yml
      */
     void deleteUnwanted(Collection<InstanceId> known, Collection<InstanceNumber> desired) {
         known.forEach(id -> folders.remove(RunFolder.of(runs, id).path()));

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class OutputLog implements InstanceLog {
 
     private static final String NAME = "output.log";
-    /** The maximum number of bytes that are still copied if they are appended during a copy. */
+    /** The maximum number of bytes to copy in addition, if the instance keeps writing during a copy. */
     private static final int MAX_CATCH_UP = 1024 * 1024;
 
     private final Path folder;
@@ -82,7 +82,8 @@ public final class OutputLog implements InstanceLog {
                 if (files > 0) {
                     archive(from, size * files, files);
                 }
-                // Record the truncation first and commit it afterwards, so that recover() can handle a crash between.
+                // Record the truncation before it happens and commit it afterwards, so that recover() can handle a
+                // crash in between.
                 offsets.cut(from.size());
             } catch (IOException e) {
                 from.truncate(0);
@@ -145,6 +146,7 @@ public final class OutputLog implements InstanceLog {
         return copies;
     }
 
+    /** Copies the file from the given offset, and returns the offset reached. */
     private long copy(FileChannel from, long start) throws IOException {
         try (FileChannel target = FileChannel.open(
                 tempFile(),
@@ -162,6 +164,7 @@ public final class OutputLog implements InstanceLog {
         }
     }
 
+    /** Copies up to the end of the source, and returns the offset reached. */
     private static long pump(FileChannel from, long start, FileChannel target) throws IOException {
         long position = start;
         // Limit the copy, so that it ends even if the instance writes faster than it is copied.
@@ -220,6 +223,7 @@ public final class OutputLog implements InstanceLog {
         }
     }
 
+    /** Opens the newest rotated file, followed by the current file up to the given size. */
     private LastLines upTo(long size) throws IOException {
         return new LastLines().add(rotated(1), 0, Long.MAX_VALUE).add(current(), 0, size);
     }
@@ -264,7 +268,10 @@ public final class OutputLog implements InstanceLog {
         private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
         private String initial;
         private long position;
-        /** The file size at the last read that ended within a line. */
+        /**
+         * The offset reached by the last read that ended within a line, or -1. Shows whether that line is still
+         * growing.
+         */
         private long partialAt = -1;
 
         private Follower(String initial, long position) {

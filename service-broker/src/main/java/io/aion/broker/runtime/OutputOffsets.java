@@ -12,9 +12,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Maintains byte offsets in an instance's output that stay valid across rotations. {@code output.begin} stores the ID
- * of the output and the number of bytes truncated so far. During a rotation, {@code output.cutting} stores the new
- * values.
+ * Maintains byte offsets in an instance's output that stay valid across rotations, which truncate the output file. The
+ * file {@code output.begin} stores the ID of the output and the number of bytes truncated so far. During a rotation,
+ * the file {@code output.cutting} stores the new values.
  */
 final class OutputOffsets {
 
@@ -45,7 +45,10 @@ final class OutputOffsets {
             }
         }
 
-        /** Writes the position to a temporary file beside the given one, and returns it for the caller to rename. */
+        /**
+         * Writes the position to a temporary file beside the given file, and returns the temporary file for the caller
+         * to rename.
+         */
         private Path write(Path file) throws IOException {
             return Files.writeString(file.resolveSibling(file.getFileName() + ".new"), output + " " + cut + "\n");
         }
@@ -97,8 +100,8 @@ final class OutputOffsets {
     void cut(long bytes) throws IOException {
         FileOrigin current = origin();
         Path written = new FileOrigin(current.output(), current.cut() + bytes).write(pendingFile());
-        // Don't sync here. The caller has already archived the file, so whatever the instance prints from now until the
-        // truncation is lost.
+        // Don't sync here, because that takes time. The caller has already archived the file, so whatever the instance
+        // prints from now until the truncation is lost.
         Files.move(written, pendingFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -115,8 +118,8 @@ final class OutputOffsets {
     }
 
     /**
-     * Resolves an interrupted rotation. The truncation has happened if the file is shorter than the part to be
-     * truncated.
+     * Completes or undoes an interrupted rotation. If the output file is now shorter than the bytes that were to be
+     * truncated, the truncation has happened.
      */
     void recover(long size) throws IOException {
         if (!isRotating()) {

@@ -27,6 +27,7 @@ public final class PartialLines {
         int end = wholeCharacters(bytes, length);
         for (String secret : secrets) {
             String latin = new String(secret.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            // Cut before a suffix of the text that could be the start of this secret.
             for (int i = Math.max(0, length - latin.length() + 1); i < end; i++) {
                 if (latin.startsWith(text.substring(i))) {
                     end = i;
@@ -37,8 +38,8 @@ public final class PartialLines {
     }
 
     /**
-     * Returns where a URL or query parameter starts in the last word. Whether it contains a secret depends on the rest
-     * of that word.
+     * Returns where a URL or query parameter starts in the last word, or the length of the text if there is none.
+     * Whether the URL contains a secret depends on the part of the word that is still missing.
      */
     private static int beforeUrl(String text) {
         int word = text.length();
@@ -50,8 +51,8 @@ public final class PartialLines {
     }
 
     /**
-     * Returns the length without an incomplete last UTF-8 character. A first byte from 0xC0, 0xE0 or 0xF0 starts a
-     * character of 2, 3 or 4 bytes.
+     * Returns the length without an incomplete last UTF-8 character. A byte of at least 0xC0, 0xE0 or 0xF0 starts a
+     * character of 2, 3 or 4 bytes respectively. A byte below 0x80 is a whole character.
      */
     private static int wholeCharacters(byte[] bytes, int length) {
         for (int i = length - 1; i >= Math.max(0, length - 3); i--) {

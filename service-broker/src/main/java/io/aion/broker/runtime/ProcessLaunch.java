@@ -13,9 +13,10 @@ import java.util.TreeMap;
  * @param command the program and its arguments
  * @param directory the working directory
  * @param environment all variables from AION and services.yml, including secrets
- * @param queue the queue that it reads, or empty if it uses no kanban
+ * @param queue the queue that the process reads, or empty if it uses no kanban
  * @param secrets the values to mask, longest first
- * @param notFoundAt the paths at which a relative program was not found; empty if it was found
+ * @param notFoundAt the paths that were searched in vain for a program with a relative path; empty if the program was
+ *     found
  */
 public record ProcessLaunch(
         List<String> command,

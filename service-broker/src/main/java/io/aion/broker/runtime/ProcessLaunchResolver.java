@@ -38,6 +38,7 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     public static final String READY_MADE_DIR = "/usr/lib/aion/microservices";
 
     private final LaunchSettings settings;
+    /** The script {@code run}, which starts any built-in connector (a "ready-made"). */
     private final Path readyMadeRun;
     private final Map<String, String> baseVariables;
 
@@ -108,7 +109,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
         String url = settings.rabbitmqUrl().get().orElse("");
         Map<String, String> all = new LinkedHashMap<>(baseVariables);
-        // Set the host variables of the other microservices that this one refers to. All run on this machine.
+        // For each microservice that this one refers to, set the variable with its host. All of them run on this
+        // machine.
         Neighbours.referencedBy(file, service)
                 .forEach(other -> all.put(Neighbours.variable(other.name()), "127.0.0.1"));
         return Variables.of(
@@ -138,8 +140,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     }
 
     /**
-     * Builds the launch with the first existing location of the program. If there is none, it uses the first candidate,
-     * and passes on all of them for the error message.
+     * Builds the launch with the first location at which the program exists. If it exists at none, the launch uses the
+     * first candidate, and lists all candidates for the error message.
      */
     private ProcessLaunch launch(
             List<String> configured, Path local, FetchedFolders fetched, Variables variables, String queue) {

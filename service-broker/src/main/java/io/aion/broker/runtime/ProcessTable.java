@@ -123,19 +123,19 @@ final class ProcessTable {
     }
 
     /**
-     * Returns the live processes of a run: those with its marker, and those in a session that one of them leads, since
-     * a program may have cleared its environment.
+     * Returns the live processes of a run: those with its marker, and those in a session that a marked process leads.
+     * The session finds programs that have cleared their environment.
      */
     static List<Entry> members(String runId) {
         return members(runId, -1);
     }
 
     /**
-     * Returns the live processes of a run, including the given session. This also finds processes whose session leader
-     * has exited, or whose environment is briefly empty during an exec.
+     * Returns the live processes of a run, including those in the session of the given leader. This also finds
+     * processes whose session leader has exited, or whose environment is briefly empty during an exec.
      *
-     * @param leader the run's first process if it is alive or has just exited; otherwise -1, because its PID may have
-     *     been reused
+     * @param leader the PID of the run's first process if that is alive or has just exited; otherwise -1, because the
+     *     PID may have been reused
      */
     static List<Entry> members(String runId, long leader) {
         List<Entry> all = all();
@@ -181,7 +181,7 @@ final class ProcessTable {
         try {
             String up = Files.readString(PROC.resolve("uptime")).split(" ")[0];
             long ticks = (long) (Double.parseDouble(up) * TICKS_PER_SECOND) - start;
-            // Some containers see an uptime of their own.
+            // The age can be negative, because some containers see an uptime of their own.
             return ticks < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ticks * 1_000 / TICKS_PER_SECOND));
         } catch (IOException | NumberFormatException e) {
             return Optional.empty();
@@ -196,6 +196,7 @@ final class ProcessTable {
         } catch (IOException e) {
             boot = "unknown";
         }
+        // The start time of process 1 changes when a container restarts.
         return boot + "/" + entry(1).map(Entry::start).orElse(0L);
     }
 }

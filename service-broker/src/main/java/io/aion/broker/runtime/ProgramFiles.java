@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * Computes a checksum of a microservice's program. It covers the executable, the source files among the arguments, and
- * the source files in their folders and in the working directory. Other files are ignored, because a failing program
- * may write them itself.
+ * Computes a checksum of a microservice's program. It covers the executable and any source files that the command
+ * names. It also covers the source files below the folders of those source files, and below the working directory.
+ * Other files are ignored, because a failing program may write them itself.
  */
 final class ProgramFiles {
 
@@ -80,6 +80,7 @@ final class ProgramFiles {
         return remaining;
     }
 
+    /** Returns the content of a small file, or the size and modification time of a large one. */
     private static byte[] content(File file) {
         try {
             return file.length() <= SMALL_BYTES

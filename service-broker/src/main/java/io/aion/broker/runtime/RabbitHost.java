@@ -45,6 +45,7 @@ final class RabbitHost {
         if (replaced.equals(configured)) {
             return Map.of();
         }
+        // Split only at the colon before the port, since an IPv6 address contains colons too.
         String[] parts = replaced.replaceFirst(SCHEME, "").split(":(?=\\d+$)", 2);
         return Map.of(NamedQueues.ADDRESS, parts[0], "RMQ_PORT", parts.length > 1 ? parts[1] : "5672");
     }

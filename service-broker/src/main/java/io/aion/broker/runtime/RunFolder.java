@@ -24,14 +24,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder of one instance in {@code <home>/run}, which holds everything that a service broker needs to adopt its
- * run. Besides the output, it contains {@code record} (what was started), {@code pid} (PID and start time),
- * {@code exit} (the exit code), {@code stopping} (a stop was requested) and {@code secrets} (the values to mask). Only
- * the owner can read it.
+ * The folder of one instance in {@code <home>/run}. Only its owner can read it. Besides the instance's output, it
+ * contains these files:
  *
- * <p>A <em>run</em> is one execution of the instance's program. It can outlive the service broker that started it, and
- * the next service broker then <em>adopts</em> it, that is, resumes supervising it. A wrapper script around the program
- * writes {@code pid} and {@code exit}.
+ * <ul>
+ *   <li>{@code record}: what was started
+ *   <li>{@code pid}: the PID and start time, written by the wrapper script around the program
+ *   <li>{@code exit}: the exit code, written by the same script
+ *   <li>{@code stopping}: exists if a stop was requested
+ *   <li>{@code secrets}: the values to mask in the output
+ * </ul>
+ *
+ * <p>A <em>run</em> is one execution of the instance's program. A run can outlive the service broker that started it.
+ * The next service broker then resumes supervising the run from these files.
  */
 final class RunFolder {
 
@@ -40,7 +45,8 @@ final class RunFolder {
     private static final String RECORD = "record";
     private static final String SECRETS = "secrets";
     /**
-     * The limit on secrets including those of earlier runs, because each is searched for in every line that is shown.
+     * The maximum number of stored secrets, because every line that is shown is searched for each of them. Only the
+     * secrets of earlier runs are dropped to meet it.
      */
     private static final int MAX_SECRETS = 100;
 
@@ -86,7 +92,7 @@ final class RunFolder {
         }
     }
 
-    /** Identifies a process by its PID and start time. */
+    /** Identifies a process by its PID and its start time in ticks since boot. */
     record Pid(long pid, long start) {}
 
     Path path() {
@@ -240,8 +246,8 @@ final class RunFolder {
     }
 
     /**
-     * Returns whether the run ended before a stop was requested. A shutdown of AION also marks runs that have already
-     * ended.
+     * Returns whether the run ended before a stop was requested. That can happen, because a shutdown of AION also
+     * writes the file {@code stopping} for runs that have already ended.
      */
     boolean endedBeforeStop() {
         return exitAt().flatMap(ended -> writtenAt(STOPPING).map(ended::isBefore))

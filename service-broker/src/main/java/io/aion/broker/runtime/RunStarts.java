@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Records the offsets at which the last two runs begin in an instance's output, as counted by {@link OutputOffsets}. */
+/**
+ * Records the offsets at which the last two runs (executions of the program) begin in an instance's output. The offsets
+ * count across rotations, like those of {@link OutputOffsets}.
+ */
 final class RunStarts {
 
     private final OutputLog output;
@@ -26,6 +29,7 @@ final class RunStarts {
     /** Records that a run begins at the current end of the output. */
     void recordStart() throws IOException {
         String before = read().stream().findFirst().map(start -> " " + start).orElse("");
+        // The file has one line: the new offset, followed by the previous one.
         Files.writeString(file, (offsets.truncatedBytes() + output.size()) + before + "\n");
     }
 
@@ -37,6 +41,7 @@ final class RunStarts {
     Optional<String> previous(boolean running, int lines) {
         try {
             long truncated = offsets.truncatedBytes();
+            // Make the offsets relative to the current file.
             List<Long> starts = read().stream().map(start -> start - truncated).toList();
             if (starts.size() < (running ? 2 : 1)) {
                 return Optional.empty();

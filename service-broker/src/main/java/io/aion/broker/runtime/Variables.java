@@ -26,9 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The environment of one instance in any runtime: AION's variables, overridden by {@code env} in services.yml.
  *
- * <p>Several variables tell a <em>connector</em> (a built-in microservice, {@link ReadyMade}) what the services after
- * it need. A <em>model connector</em> runs a machine learning model. <em>Payloads</em> are large data, such as
- * pictures, that a kanban carries by reference.
+ * <p>A <em>connector</em> is a built-in microservice ({@link ReadyMade}). Several variables tell a connector what the
+ * services downstream of it need. A <em>model connector</em> runs a machine learning model. <em>Payloads</em> are large
+ * data, such as pictures, that a kanban carries by reference.
  *
  * @param all the fully expanded values by name
  * @param hidden the names of confidential variables
@@ -36,12 +36,12 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record Variables(Map<String, String> all, Set<String> hidden, List<String> secrets) {
 
-    /** The variable with the number of instances. A change of it does not restart an instance. */
+    /** The variable with the number of instances. Changing it does not restart an instance. */
     public static final String SCALE = "AION_SCALE";
 
     private static final String RABBITMQ_URL = "RABBITMQ_URL";
 
-    /** How long payloads are kept, in seconds: 7 days, the maximum that clients allow. */
+    /** Seven days, the longest time for which the clients can keep a payload. */
     private static final String MAX_PAYLOAD_KEEP = "604800";
 
     /**
@@ -120,12 +120,13 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         }
         if (service.has(Trait.LOADS_MODELS)
                 && service.nextService().values().stream().allMatch(List::isEmpty)) {
-            // This model connector is the last in its chain. Tell it so, or it would pass on payloads that nothing
-            // deletes. Other services don't get this variable, because a change of it would restart them.
+            // This model connector is the last in its chain. Without this variable, it would pass on payloads that
+            // nothing deletes. Other services don't get the variable, because they would be restarted whenever it
+            // changes.
             all.put("AION_LAST_SERVICE", "true");
         }
-        // Tell a sender of payloads if they have several readers, and tell a model connector to attach a snapshot if an
-        // alarm follows.
+        // Tell a sender of payloads if a payload has several readers. Tell a model connector to attach a snapshot if an
+        // alarm is downstream.
         if (service.has(Trait.SENDS_PAYLOADS)) {
             Map<String, Integer> readers = InstanceRoutes.of(file).readers(service, number);
             if (readers.values().stream().anyMatch(count -> count > 1)) {
@@ -138,15 +139,15 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         if (service.sendsBatches()) {
             all.put("AION_BATCH_EXCHANGE", Names.BATCHES);
         }
-        // A connector reports 'online' and 'offline' only if those keys have their own route. Otherwise the reports
-        // would go to the 'default' targets.
+        // A connector reports 'online' and 'offline' only if services.yml has a route for that key. Without such a
+        // route, the report would go to the 'default' targets.
         if (hasRoute(service, "online")) {
             all.put("AION_SEND_ONLINE", "true");
         }
         if (hasRoute(service, "offline")) {
             all.put("AION_SEND_OFFLINE", "true");
         }
-        // An alarm downstream also needs the small changes that the connector's deadband would suppress.
+        // A deadband makes a connector suppress small changes of a value. An alarm downstream needs those changes too.
         if (service.readyMade()
                         .filter(connector -> connector.settings().containsKey("deadband"))
                         .isPresent()
@@ -176,8 +177,8 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
     }
 
     /**
-     * Returns the setting {@code by} of each alarm that sends to this microservice. It names the field by which the
-     * alarm tells its sources apart, which the alarm's output does not reveal.
+     * Returns the setting {@code by} of each alarm that sends to this microservice. That setting names the field by
+     * which the alarm tells its sources apart. The receiver can't see from the alarm's output which field that is.
      */
     private static Map<String, Object> alarmsBy(ServicesFile file, Microservice receiver) {
         Map<String, Object> fields = new TreeMap<>();
