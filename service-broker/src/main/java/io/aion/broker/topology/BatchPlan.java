@@ -46,14 +46,14 @@ public final class BatchPlan {
     private final Topology desired;
     private final ObservedTopology observed;
 
-    /** The bindings of each wanted shortcut, without its gate, by the name of its fanout. */
+    /** The bindings of each desired shortcut, without its gate, by the name of its fanout exchange. */
     private final Map<String, Set<Binding>> shortcuts = new HashMap<>();
 
     /**
      * Creates the plan.
      *
-     * @param usable tests the name of a sender's exchange or of a receiver's queue; if it fails, the sender gets no
-     *     shortcut
+     * @param usable tests the name of a sender's exchange or of a receiver's queue; a sender gets a shortcut only if
+     *     all its exchanges and queues pass
      */
     public BatchPlan(ServicesFile file, Topology desired, ObservedTopology observed, Predicate<String> usable) {
         this.file = file;
@@ -76,6 +76,7 @@ public final class BatchPlan {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether the queue is marked and its second queue exists, so that its batches are being unpacked. */
     static boolean isUnpacking(String queue, ObservedTopology observed) {
         return observed.exchanges().containsKey(MARK + queue)
                 && observed.queues().containsKey(queue)
@@ -83,8 +84,8 @@ public final class BatchPlan {
     }
 
     /**
-     * Returns the actions that remove unwanted and incomplete shortcuts. The gate goes first, so that no batch reaches
-     * only some queues.
+     * Returns the actions that remove obsolete and incomplete shortcuts. The gate is removed first. Otherwise a batch
+     * could reach some of its queues and miss the others.
      */
     public List<TopologyAction> close() {
         List<TopologyAction> actions = new ArrayList<>();
@@ -103,7 +104,7 @@ public final class BatchPlan {
         return actions;
     }
 
-    /** Returns whether a wanted shortcut is missing. */
+    /** Returns whether a desired shortcut is missing. */
     public boolean wantsMore() {
         return !observed.exchanges().keySet().containsAll(shortcuts.keySet());
     }
@@ -112,7 +113,7 @@ public final class BatchPlan {
      * Returns the next actions to add the missing shortcuts. A shortcut is added only after an earlier round has marked
      * all its queues.
      *
-     * @param unpacks whether the present consumers of a queue unpack batches; during an upgrade, they may be older than
+     * @param unpacks whether the current consumers of a queue unpack batches; during an upgrade, they may be older than
      *     this AION
      */
     public List<TopologyAction> open(Predicate<String> unpacks) {
@@ -137,7 +138,7 @@ public final class BatchPlan {
     /**
      * Returns the actions that declare the exchange for batches, start to unpack queues, and remove obsolete marks.
      *
-     * @param countedBefore RabbitMQ's counts include everything before this time
+     * @param countedBefore RabbitMQ's message counts include all changes before this time
      * @param closedAt when a shortcut was last removed
      */
     public List<TopologyAction> maintain(Instant countedBefore, Instant closedAt) {
@@ -152,9 +153,9 @@ public final class BatchPlan {
                 actions.add(new DeleteExchange(MARK + name));
             } else if (isUnpacking(name, observed)
                     || (desired.queues().containsKey(name) && !readerMatches(name, Microservice::takesBatches))) {
-                // The queue may hold batches that its reader can't unpack. Remove the mark once it is empty, or else
-                // declare the second queue, which starts the unpacking. A count of 0 is reliable at once if the queue
-                // also reports a consumer.
+                // The queue may hold batches that its reader can't unpack. If the queue is empty, remove the mark.
+                // Otherwise declare the second queue, which starts the unpacking. A count of 0 is trusted only if the
+                // queue reports a consumer or was already empty before countedBefore.
                 boolean empty = queue.emptySince()
                         .filter(since -> queue.consumers() > 0 || since.isBefore(countedBefore))
                         .isPresent();
@@ -170,7 +171,7 @@ public final class BatchPlan {
 
     /**
      * Returns whether the sender's bindings are exactly the desired ones, and no route change is holding kanban back.
-     * Such a hold is detected by its queue, which is declared one round before any binding changes.
+     * The queue {@link Names#HELD} indicates such a change: it is declared one round before any binding changes.
      */
     private boolean isAtRest(String sender, Predicate<String> usable) {
         List<String> exchanges = List.of(Names.after(sender), Names.route(sender), Names.routeDefault(sender));

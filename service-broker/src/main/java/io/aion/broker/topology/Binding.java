@@ -10,10 +10,12 @@ package io.aion.broker.topology;
  */
 public record Binding(String source, String destination, boolean toQueue, String key) {
 
+    /** Returns a binding whose destination is a queue. */
     static Binding queue(String source, String key, String queue) {
         return new Binding(source, queue, true, key);
     }
 
+    /** Returns a binding whose destination is an exchange. */
     static Binding exchange(String source, String key, String exchange) {
         return new Binding(source, exchange, false, key);
     }

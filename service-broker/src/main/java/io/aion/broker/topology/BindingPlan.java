@@ -117,14 +117,18 @@ final class BindingPlan {
         return Stream.concat(missing.stream(), observed.bindings().stream().filter(this::isUnused));
     }
 
-    /** Returns whether the binding is an edge whose sender's {@code after} exchange is not bound to its routes yet. */
+    /**
+     * Returns whether the binding is an edge of a new sender. Such an edge carries no kanban until the sender's
+     * {@code after} exchange is bound to its routes.
+     */
     private boolean isUnused(Binding binding) {
         return !isFromSender(binding) && newSenders.contains(pathOf(binding));
     }
 
     /**
-     * Returns whether to skip the move, and let the rule (a microservice inside AION) that reads the queue empty it. A
-     * rule is absent only while AION starts or stops, and after a partial move it would read the newer kanban first.
+     * Returns whether to skip the move because a rule (a microservice inside AION) reads the source queue and can empty
+     * it. A rule is absent only while AION starts or stops. A move in that time could end half done, and the rule would
+     * then read newer kanban before older ones.
      */
     private boolean isLeftToRule(Move move) {
         return move.leaveToReader() && desired.ruleQueues().contains(move.from());
@@ -177,9 +181,15 @@ final class BindingPlan {
     }
 
     /**
-     * Returns the distance from the receiving end. Bindings are added in this order and removed in reverse. A key's own
-     * entry precedes {@code default}, which its kanban would otherwise briefly take. The sender's exchange follows, and
-     * its binding to the log is last, because a kanban that reached only the log would count as delivered.
+     * Returns the binding's distance from the receiving end. Bindings are added in this order, and removed in reverse:
+     *
+     * <ul>
+     *   <li>0: an edge of a specific key. Without it, the key's kanban would briefly take the default route.
+     *   <li>1: an edge of the {@code default} route.
+     *   <li>2: the binding from the sender's exchange to its routes.
+     *   <li>3: the binding from the sender's exchange to the log. A kanban that reached only the log would count as
+     *     delivered.
+     * </ul>
      */
     private static int distance(Binding binding) {
         if (isFromSender(binding)) {

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks whether all queues fit on the disk at their limits, because RabbitMQ blocks all publishers when it is full.
+ * Checks whether the disk is large enough for all queues at their size limits. RabbitMQ blocks all publishers when the
+ * disk is full.
  */
 public final class Capacity {
 
@@ -27,6 +28,7 @@ public final class Capacity {
         if (maxBytes <= diskFree.get()) {
             return List.of();
         }
+        // The warning concerns the whole file, so it points at line 1.
         return List.of(Fault.warning(
                 1,
                 "if every queue and the log fill up they hold " + maxBytes / MEGABYTE + " MB, and RabbitMQ's disk has "

@@ -19,18 +19,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The queues and instances that were removed from services.yml but still exist. A removed instance finishes its
- * backlog, so its edges stay until its queues are gone. A queue is done once it has stayed empty without a consumer and
- * no draining instance upstream can still send to it.
+ * Tracks the queues and instances that were removed from services.yml but still exist. They are <em>draining</em>: a
+ * removed instance finishes its backlog, and keeps its output bindings until its queues are gone.
  *
- * <p>Such queues and instances are <em>draining</em>. A queue is <em>quiet</em> once it has stayed empty without a
- * consumer. A <em>replaced</em> queue is being recreated while its consumer keeps running, so it counts as quiet once
- * it is <em>idle</em>: unbound and empty for long enough. A {@link Unit} is one instance of a service.
+ * <p>A draining queue may be deleted once it is quiet and no draining instance can still send to it. A queue is
+ * <em>quiet</em> once it has stayed empty without a consumer. A <em>replaced</em> queue is being recreated while its
+ * consumer keeps running. It also counts as quiet once it is <em>idle</em>, which means unbound and empty for long
+ * enough.
  *
  * @param draining AION's queues that services.yml no longer defines
  * @param done the draining queues that may be deleted
- * @param idle the draining queues with certainly no unacknowledged kanban, which may be deleted despite a consumer
- * @param closed the draining queues that no removed instance needs a binding to
+ * @param idle the replaced queues that are idle; they hold no unacknowledged kanban, and may be deleted despite a
+ *     consumer
+ * @param closed the draining queues that no removed instance sends to anymore, so that they may be unbound
  * @param units the removed instances that still have queues
  * @param sending the services that still publish according to services.yml, possibly with fewer instances
  */
@@ -43,8 +44,8 @@ record DrainState(
         Set<String> sending) {
 
     /**
-     * RabbitMQ counts unacknowledged messages every 5 s, so a count that holds for twice as long was measured in that
-     * period.
+     * The minimum time for which a count of 0 must last to be trusted. RabbitMQ counts unacknowledged messages every 5
+     * s, so at least one new count falls into this period.
      */
     private static final Duration COUNT_DELAY = Duration.ofSeconds(10);
 
@@ -92,8 +93,8 @@ record DrainState(
                 .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !reachable.contains(name))
                 .filter(name -> Ownership.unitOf(name).filter(active::contains).isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
-        // A replaced queue becomes idle only once it is unbound, so close it as soon as no active instance can send to
-        // it. Waiting for the sender's deletion could take forever, because someone else's binding may keep its queue.
+        // A replaced queue becomes idle only once it is unbound, so unbind it as soon as no active instance can send to
+        // it. Do not wait until the sender's queue is deleted: a foreign binding can prevent that forever.
         Set<String> closed = new HashSet<>(done);
         replaced.stream().filter(name -> !reachable.contains(name)).forEach(closed::add);
         Set<String> sending = desired.exchanges().keySet().stream()
@@ -166,9 +167,9 @@ record DrainState(
     }
 
     /**
-     * Returns whether a draining instance needs this binding for its output. A wildcard binding (instance number 0) of
-     * a service that is still in services.yml is not kept, because the other instances would use it too.
-     * {@link #narrowed} replaces it.
+     * Returns whether a draining instance needs this binding for its output. Returns false for a wildcard binding
+     * (instance number 0) if the service is still in services.yml, because the remaining instances would use that
+     * binding too. {@link #narrowed} supplies its replacements.
      */
     boolean needs(Binding binding) {
         int number = Ownership.numberOf(binding.key());
@@ -188,8 +189,8 @@ record DrainState(
     }
 
     /**
-     * Returns the output bindings for services that were removed before they got any, so that they can finish their
-     * backlogs.
+     * Returns the output bindings for services that were removed before they got any. Their instances need these
+     * bindings to finish their backlogs.
      */
     Stream<Binding> outputBindings(ObservedTopology observed) {
         return units.stream()
@@ -203,7 +204,10 @@ record DrainState(
                         Binding.queue(Names.after(service), "#", Names.LOG)));
     }
 
-    /** Returns the draining instances of the service that publishes through this binding. */
+    /**
+     * Returns the draining instances that may publish through this binding, or none if its destination is about to be
+     * unbound.
+     */
     private Stream<Unit> publishers(Binding binding) {
         if (units.isEmpty() || (binding.toQueue() && closed.contains(binding.destination()))) {
             return Stream.empty();

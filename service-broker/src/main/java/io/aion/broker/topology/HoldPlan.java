@@ -55,8 +55,8 @@ public final class HoldPlan {
     }
 
     /**
-     * Returns the topology with the direct bindings shown as present, so that {@link TopologyPlan} does not restore
-     * them during a hold.
+     * Returns the observed topology plus the direct bindings (from {@code after} to {@code route}) that the hold has
+     * removed. {@link TopologyPlan} would otherwise restore them during the hold.
      */
     public ObservedTopology forRoutes(Topology desired) {
         if (gated.isEmpty()) {
@@ -122,6 +122,7 @@ public final class HoldPlan {
     /** Returns the next actions to remove the hold after {@link #release}. The queue is deleted only if it is empty. */
     public List<TopologyAction> remove() {
         if (hasQueue()) {
+            // 'false': do not delete the queue while it has a consumer.
             return List.of(new TopologyAction.DeleteQueue(QUEUE, false));
         }
         return gated.stream()
@@ -133,8 +134,8 @@ public final class HoldPlan {
     }
 
     /**
-     * Returns the backlog of each microservice whose queues have not stayed empty since the given time. Only the
-     * microservices in {@code between} count, and removed ones that still have a consumer.
+     * Returns the backlog (the number of kanban) of each microservice whose queues have not stayed empty since the
+     * given time. Covers the microservices in {@code between}, and removed microservices that still have a consumer.
      *
      * @param between the microservices on the old route, which must finish their backlog before the route moves
      */

@@ -5,14 +5,11 @@ import java.time.Duration;
 /** Decides how often the service broker polls RabbitMQ while there is nothing to do. Each request costs RabbitMQ processor time. */
 public final class IdlePace {
 
-    /**
-     * The number of consecutive polls without work after which polling slows down: 30 s with the default interval of 2
-     * s.
-     */
+    /** The number of consecutive polls without work after which polling slows down. They take 30 s by default. */
     private static final int IDLE_AFTER = 15;
     /**
-     * The factor on the interval while idle. By default the result is below RabbitMQ's statistics interval of 5 s, so
-     * no update is missed.
+     * The factor by which the poll interval grows while idle. The default interval of 2 s becomes 4 s. That is still
+     * below RabbitMQ's statistics interval of 5 s, so no update is missed.
      */
     private static final int SLOWDOWN = 2;
     /** While idle, only one in this many polls reads the whole topology: every 28 s with the defaults. */
@@ -33,7 +30,7 @@ public final class IdlePace {
         return idlePolls >= IDLE_AFTER && idlePolls % FULL_POLL_EVERY != 0;
     }
 
-    /** Returns the delay until the next poll. {@code resync} is the normal interval. */
+    /** Returns the delay until the next poll. */
     public Duration nextDelay(Duration resync) {
         return idlePolls >= IDLE_AFTER ? resync.multipliedBy(SLOWDOWN) : resync;
     }

@@ -12,7 +12,8 @@ import java.util.Optional;
  *
  * <p>With {@code traced: yes}, AION also logs what a microservice sends to such a queue. The microservice then
  * publishes to an intermediate queue, a bridge, from which RabbitMQ forwards each message to both the target and the
- * log. Outside AION's own virtual host, the copies for the log first wait in a queue of their own.
+ * log. The log is in AION's own virtual host. In other virtual hosts, the copies for the log first wait in a separate
+ * queue.
  */
 public final class NamedPolicies {
 
@@ -35,7 +36,7 @@ public final class NamedPolicies {
         return new Policy(Policy.NAMED, pattern, definition);
     }
 
-    /** Returns the limit that a policy sets, or empty if the policy is from an earlier release and lacks one. */
+    /** Returns the size limit that a policy sets, or empty if it lacks one, like the policies of earlier releases. */
     public static Optional<QueueSize> limit(Policy policy) {
         return policy.definition().get("max-length-bytes") instanceof Long bytes
                         && policy.definition().get("max-length") instanceof Long messages
@@ -44,8 +45,9 @@ public final class NamedPolicies {
     }
 
     /**
-     * Returns the policy for bridges. Messages expire immediately and are dead-lettered with the bridge's name as their
-     * routing key. Dead-lettering is at-least-once, so they stay in the bridge while the target queue is full.
+     * Returns the policy for bridges. A bridge forwards by dead-lettering: its messages expire immediately, and are
+     * dead-lettered with the bridge's name as their routing key. Dead-lettering is at-least-once, so the messages stay
+     * in the bridge while the target queue is full.
      */
     public static Policy bridges(String pattern, TopologyLimits limits, QueueSize limit) {
         Map<String, Object> definition =
@@ -55,14 +57,15 @@ public final class NamedPolicies {
         return new Policy(BRIDGES, pattern, definition);
     }
 
-    /** Returns the name of the policy for a queue of copies. */
+    /** Returns the name of the policy for the given queue, in which copies wait for the log. */
     public static String copies(String queue) {
         return Policy.NAMED + "." + queue;
     }
 
     /**
-     * Returns the policy for copies that wait for the log. A full queue drops the oldest, because at-least-once
-     * dead-lettering waits for every target queue, and logging must never block the messages themselves.
+     * Returns the policy for the given queue, in which copies wait for the log. When the queue is full, it drops the
+     * oldest copies. It must not reject them: at-least-once dead-lettering waits for every target queue, so logging
+     * would block the messages themselves.
      */
     public static Policy copies(String queue, TopologyLimits limits) {
         Map<String, Object> definition = new HashMap<>(Policies.parked(limits));

@@ -11,10 +11,10 @@ import java.util.TreeSet;
 /**
  * The queues that must not receive kanban yet. If RabbitMQ is killed within about a second of declaring a quorum queue,
  * the queue can lose confirmed messages, because its metadata reaches the disk later than they do (tested on 4.3). A
- * new queue is therefore bound only after a pause. A queue that is already bound needs none.
+ * new queue is therefore bound only after a delay. A queue that is already bound needs no delay.
  *
  * @param names the queues that are missing or too new
- * @param next when the first of them is old enough
+ * @param next when the first of these queues is old enough
  */
 record NewQueues(Set<String> names, Optional<Instant> next) {
 

@@ -40,8 +40,8 @@ public record ObservedTopology(
      * @param queue its name and kind
      * @param messages the number of kanban, including unacknowledged ones; -1 if RabbitMQ has not counted them yet
      * @param consumers the number of consumers
-     * @param emptySince since when every poll has found it empty
-     * @param idleSince since when every poll has found it empty and unbound
+     * @param emptySince the time since which every poll has found it empty
+     * @param idleSince the time since which every poll has found it empty and unbound
      * @param seenSince when it was first observed
      */
     public record ObservedQueue(

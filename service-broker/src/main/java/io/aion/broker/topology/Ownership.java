@@ -9,9 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Decides which objects in the virtual host belong to AION. An exchange or queue does if both its name and its kind
- * match one of AION's patterns, a binding if both ends do, and a policy if its name starts with {@link Policy#PREFIX}
- * and is not {@link Policy#NAMED}. AION never changes or deletes other objects, and keeps its own objects while they are bound to those.
+ * Decides which objects in the virtual host belong to AION, and parses their names. An exchange or queue belongs to
+ * AION if both its name and its kind match one of AION's patterns. A binding belongs to AION if both its ends do. For
+ * policies, see {@link #owns(Policy)}.
+ *
+ * <p>AION never changes or deletes foreign objects. It also keeps its own objects while they are bound to foreign ones.
  */
 public final class Ownership {
 
@@ -22,7 +24,10 @@ public final class Ownership {
      * ({@code to.camera.001}).
      */
     private static final Pattern UNIT_QUEUE = pattern(either(Names.BEFORE_PREFIX, Names.TO_PREFIX) + NAME + NUMBER);
-    /** Matches the second queue, which stands in for an input queue while that is recreated with another type. */
+    /**
+     * Matches a second queue. It stands in for an input queue while the input queue's type changes or its batches are
+     * unpacked.
+     */
     private static final Pattern SECOND_QUEUE =
             pattern(either(Names.BEFORE_PREFIX) + NAME + NUMBER + either(Names.SECOND_SUFFIX, Names.UNPACKED_SUFFIX));
     /** Matches a queue for an instance on another device. The groups are device, service and instance number. */
@@ -100,7 +105,7 @@ public final class Ownership {
                         .anyMatch(pattern -> pattern.matcher(queue).matches());
     }
 
-    /** Returns the instance whose input queue or {@code to.} bridge this is. */
+    /** Returns the instance to which an input queue, a second queue or a {@code to.} bridge belongs. */
     static Optional<Unit> unitOf(String queue) {
         Matcher second = SECOND_QUEUE.matcher(queue);
         Matcher matcher = second.matches() ? second : UNIT_QUEUE.matcher(queue);
@@ -169,8 +174,8 @@ public final class Ownership {
     }
 
     /**
-     * Narrows a wildcard binding key to one instance: for number 2, {@code ok.*} becomes {@code ok.2}. Returns empty
-     * for other keys, including that of receipts and progress reports.
+     * Narrows a wildcard binding key to one instance: for instance 2, {@code ok.*} becomes {@code ok.2}. Returns empty
+     * if the key has no wildcard for the instance, or is the key of receipts and progress reports.
      */
     static Optional<String> narrowKey(String key, int number) {
         if (key.equals("#")) {

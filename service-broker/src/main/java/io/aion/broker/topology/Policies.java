@@ -16,14 +16,15 @@ import java.util.Map;
 final class Policies {
 
     /**
-     * Only a safety net, since receivers count attempts themselves. By default RabbitMQ 4 silently drops a message at
-     * its 21st delivery, and -1 makes 3.10 drop it immediately.
+     * A delivery limit that is in effect unlimited, because receivers count attempts themselves. By default RabbitMQ 4
+     * silently drops a message at its 21st delivery. The value -1 is no option, because it makes RabbitMQ 3.10 drop a
+     * message immediately.
      */
     private static final long DELIVERY_LIMIT = 1_000_000;
 
     /**
-     * The policy of the temporary queues into which batches of readings are unpacked. It has no size limit, because a
-     * backlog grows when it is unpacked, and its reader starts only after that.
+     * The policy of the temporary queues into which batches of readings are unpacked. It has no size limit, because
+     * unpacking enlarges a backlog, and the reader starts only when all batches are unpacked.
      */
     static final Policy UNPACKED = new Policy(
             Policy.UNPACKED,
@@ -34,7 +35,7 @@ final class Policies {
 
     /**
      * Returns the policies by name: for input queues ("before"), queues for other devices, wake-up signals
-     * ("activate"), dead letters ("parked"), the log, and each instance's output queue.
+     * ("activate"), dead letters ("parked"), the log, and each instance's bridge queue ("to").
      */
     static Map<String, Policy> of(TopologyLimits limits, Collection<Microservice> services) {
         Map<String, Policy> policies = new LinkedHashMap<>();
@@ -93,7 +94,7 @@ final class Policies {
                 Names.DEAD);
     }
 
-    /** Returns the policy definition for a queue of parked kanban. */
+    /** Returns the policy definition for the queues {@code dead} and {@code unrouted}. */
     static Map<String, Object> parked(TopologyLimits limits) {
         return Map.of(
                 "max-length-bytes",
@@ -105,8 +106,8 @@ final class Policies {
     }
 
     /**
-     * Adds the policy of {@code to.<service>.<NNN>}, whose messages expire immediately and are routed as that
-     * instance's output.
+     * Adds the policy of an instance's bridge queue, {@code to.<service>.<NNN>}. Its messages expire immediately, and
+     * are dead-lettered to the service's exchange as the output of that instance.
      */
     private static void addBridge(Map<String, Policy> policies, String service, int number, TopologyLimits limits) {
         String queue = Names.toQueue(service, number);

@@ -14,20 +14,20 @@ public record Policy(String name, String pattern, Map<String, Object> definition
     /** The prefix of the names of AION's policies. */
     public static final String PREFIX = "aion.";
     /**
-     * The priority of AION's policies. It beats a catch-all policy (0), and an administrator can override it with a
-     * higher one.
+     * The priority of AION's policies. It is higher than that of a catch-all policy (0). An administrator can override
+     * AION's policies with a still higher priority.
      */
     public static final int PRIORITY = 100;
     /**
-     * The policy for the queues that services.yml names, in any virtual host. It is also the prefix of related
-     * policies.
+     * The name of the policy for the queues that services.yml names, in any virtual host. It is also the prefix of
+     * related policies.
      */
     public static final String NAMED = PREFIX + "named";
 
-    /** The policy for the queues of microservices with {@code fast: yes}. */
+    /** The name of the policy for the queues of microservices with {@code fast: yes}. */
     static final String FAST = PREFIX + "fast";
 
-    /** The policy for the queues in which batches are unpacked. It overrides the one for input queues. */
+    /** The name of the policy for the queues in which batches are unpacked. */
     static final String UNPACKED = PREFIX + "unpacked";
 
     public Policy {
@@ -35,9 +35,9 @@ public record Policy(String name, String pattern, Map<String, Object> definition
     }
 
     /**
-     * Returns the priority of one of AION's policies. The policy for fast queues has the same pattern as that for
-     * quorum queues but ranks lower. RabbitMQ therefore applies it only to classic queues, which do not support the
-     * other's delivery limit.
+     * Returns the priority of one of AION's policies. The fast and unpacked policies overlap with the policy for input
+     * queues. The unpacked policy ranks higher, and so overrides it. The fast policy ranks lower, and so applies only
+     * to classic queues: RabbitMQ skips the input policy for them, because they do not support its delivery limit.
      */
     public static int priority(String name) {
         return name.equals(FAST) ? PRIORITY - 1 : name.equals(UNPACKED) ? PRIORITY + 1 : PRIORITY;

@@ -12,7 +12,8 @@ public enum QueueKind {
     SHARED(Map.of("x-queue-type", "quorum")),
     /**
      * A classic queue with a single active consumer, which delivers a kanban before it is on disk. RabbitMQ ignores the
-     * argument {@code x-aion}, which distinguishes this kind from {@link #HINT} and from classic queues of others.
+     * argument {@code x-aion}, which distinguishes this kind from {@link #HINT} and from classic queues that AION did
+     * not create.
      */
     FAST_ORDERED(Map.of("x-queue-type", "classic", "x-aion", "fast", "x-single-active-consumer", true)),
     /** Like {@link #FAST_ORDERED}, but for any number of consumers. */
@@ -53,7 +54,6 @@ public enum QueueKind {
         return arguments;
     }
 
-    /** Returns whether this is a quorum queue. */
     boolean quorum() {
         return this == ORDERED || this == SHARED;
     }

@@ -8,13 +8,13 @@ import java.time.Instant;
  * @param kanban the number of kanban, including unacknowledged ones
  * @param bytes the size of the ready kanban, which RabbitMQ compares with the limit
  * @param acknowledged RabbitMQ's running total of acknowledgements
- * @param stillSince since when the queue has held kanban without any acknowledgement
+ * @param stillSince the time since which the queue has held kanban without any acknowledgement
  */
 public record QueueLoad(long kanban, long bytes, int consumers, long acknowledged, Instant stillSince) {
     /** The load of a queue that does not exist. */
     public static final QueueLoad NONE = new QueueLoad(0, 0, 0, 0, Instant.MAX);
 
-    /** Carries over the start of a standstill from the previous observation, if it continues. */
+    /** Returns this load with the previous observation's {@code stillSince}, if the queue is still stalled. */
     public QueueLoad after(QueueLoad previous) {
         boolean stalled = kanban > 0 && previous.kanban > 0 && acknowledged == previous.acknowledged;
         return stalled ? new QueueLoad(kanban, bytes, consumers, acknowledged, previous.stillSince) : this;
@@ -26,8 +26,8 @@ public record QueueLoad(long kanban, long bytes, int consumers, long acknowledge
     }
 
     /**
-     * Returns whether the queue is full enough to start a spill (a disk buffer). The other half takes the kanban that
-     * arrive while the spill is set up.
+     * Returns whether the queue is full enough to start a spill (a disk buffer). The free half of the queue takes the
+     * kanban that arrive while the spill is set up.
      */
     public boolean isHalfFull(long limit) {
         return bytes >= limit / 2;

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the moves of kanban for renamed services and for queues whose type changes. RabbitMQ can't change a queue's
- * type, so a second queue collects new kanban until the first has been emptied and recreated, and then hands them back.
- * The next step is derived from the observed state, so the change resumes after a crash.
+ * type. A second queue therefore collects the kanban while the first queue is emptied and recreated. The kanban are
+ * then moved back. The next step is derived from the observed state, so the change resumes after a crash.
  *
  * <p>A queue takes the same detour if it may hold batches (several kanban in one message) and a user's program is about
  * to read it. Such a program can't read batches, and moving them unpacks them.
  *
- * @param topology the topology for now, with a second queue in place of each replaced queue
+ * @param topology the interim topology, with a second queue in place of each replaced queue
  * @param replaced the queues that have the wrong type or must be unpacked, which are deleted once empty
- * @param moves the moves from queues that will not be read to those that will
+ * @param moves the moves of kanban out of replaced, renamed and leftover second queues
  */
 record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves) {
 
@@ -40,8 +40,8 @@ record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves)
             }
         }
         List<Move> moves = new ArrayList<>();
-        // 'true' lets a consumer of the old queue finish its kanban there. The other moves wait until their source has
-        // no consumer.
+        // 'true' (leaveToReader): a consumer of the old queue may finish the kanban there. The moves with 'false' below
+        // wait until their source has no consumer.
         secondQueues.forEach((from, to) -> moves.add(new Move(from, to, true)));
         for (ObservedQueue queue : observed.queues().values()) {
             destination(desired, queue.queue())
@@ -63,7 +63,10 @@ record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves)
                 && Ownership.owns(existing.queue());
     }
 
-    /** Returns the queue to which the kanban of a second queue or a renamed service's queue belong. */
+    /**
+     * Returns the queue into which the kanban of a leftover second queue, or of a renamed service's queue, must be
+     * moved. Returns empty for any other queue.
+     */
     static Optional<String> destination(Topology desired, Queue existing) {
         if (!Ownership.isInputQueue(existing.name())
                 || !Ownership.owns(existing)

@@ -80,8 +80,9 @@ public record RouteSwitch(
     }
 
     /**
-     * Routes all given bindings of a queue through the gate, so that one {@link #CUT_OVER} moves them all to another queue.
-     * Switching key by key could reorder a sender's kanban. {@link #cleanUp} cleans up afterwards.
+     * Returns the action that routes the given bindings of a queue through the gate. One {@link #CUT_OVER} then moves
+     * them all to another queue, whereas switching key by key could reorder a sender's kanban. {@link #cleanUp} removes
+     * the gate afterwards.
      */
     static TopologyAction prepare(List<Binding> bindings, String from, String to) {
         List<TopologyAction> steps = new ArrayList<>();
@@ -107,6 +108,7 @@ public record RouteSwitch(
                 .filter(one -> Set.of(GATE, OLD, NEW).contains(one.source()))
                 .toList();
         String inEffect = all.contains(GATE_TO_OLD) ? OLD : NEW;
+        // Replace each binding to the gate with direct bindings to the active exchange's targets.
         List<TopologyAction> direct = new ArrayList<>();
         all.stream()
                 .filter(one -> !one.toQueue() && one.destination().equals(GATE))
@@ -144,10 +146,14 @@ public record RouteSwitch(
     }
 
     /**
-     * Returns whether a switch is needed, which is mainly when the key both gains and loses a target. The activation
-     * queues, whose messages only start a receiver, do not count. Nor does a queue that replaces another and takes over
-     * its kanban (a move): a duplicate then ends up in the same queue with the same ID, and a switch would only slow
-     * the move.
+     * Returns whether a switch is needed, which is mainly when the key both gains and loses a target. Two kinds of
+     * target do not count:
+     *
+     * <ul>
+     *   <li>Activation queues, because their messages only start a receiver.
+     *   <li>The source and target of a move. A kanban that reaches both ends up in the target twice with the same ID,
+     *     so a switch would only slow the move.
+     * </ul>
      */
     private boolean isNeeded(List<Move> moves) {
         // Adding a key's first binding, or removing its only one, is atomic already.
@@ -165,7 +171,8 @@ public record RouteSwitch(
     }
 
     /**
-     * Binds the old or the new exchange to its targets or, if the key has none on that side, to the source's alternate.
+     * Returns the bindings from the old or the new exchange to its targets. If the key has no targets on that side, the
+     * exchange is bound to the source's alternate exchange instead.
      */
     private Stream<Binding> targets(String from, boolean alternate, List<Binding> bindings) {
         return alternate

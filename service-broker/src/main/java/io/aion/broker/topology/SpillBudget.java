@@ -9,15 +9,15 @@ package io.aion.broker.topology;
  * @param size the size of the disk; 0 if unknown
  */
 public record SpillBudget(long free, long reserve, long size) {
-    /** By default, the data-sweeper deletes users' files when less than a fifth is free. */
+    /** By default, the data-sweeper deletes users' files when less than a fifth of the disk is free. */
     private static final int SWEEPER_FREE_DIVISOR = 5;
 
     private static final long MEGABYTE = 1_000_000;
 
     /**
-     * Returns how many more bytes of their {@link #budget} the spills may use.
+     * Returns how many bytes of the {@link #budget} are left.
      *
-     * @param used the bytes that they use now
+     * @param used the bytes that all spills use now
      * @param limit the configured maximum
      */
     public long remaining(long used, long limit) {
@@ -25,10 +25,11 @@ public record SpillBudget(long free, long reserve, long size) {
     }
 
     /**
-     * Returns the bytes that all spills together may use, including those in use. They get half of the space that can
-     * be filled before the data-sweeper deletes files or RabbitMQ blocks senders. That is nothing on a disk at the
-     * data-sweeper's threshold, so they get at least a tenth of the space above {@code reserve}. They never get more
-     * than {@code limit}.
+     * Returns the bytes that all spills together may use, including the bytes in use.
+     *
+     * <p>Spills get half of the space that can be filled before the data-sweeper deletes files or RabbitMQ blocks
+     * senders. That half is 0 on a disk that has reached the data-sweeper's threshold, so spills get at least a tenth
+     * of the space above {@code reserve}. They never get more than {@code limit}.
      */
     public long budget(long used, long limit) {
         long available = free + used;
@@ -39,7 +40,7 @@ public record SpillBudget(long free, long reserve, long size) {
 
     /**
      * Returns a warning if RabbitMQ is about to block its senders, or else an empty string. The warning must come
-     * early, because RabbitMQ would block its notification too.
+     * early, because its notification is a kanban, which RabbitMQ would block too.
      */
     public String warning() {
         return free > reserve && free < reserve + reserve / 2

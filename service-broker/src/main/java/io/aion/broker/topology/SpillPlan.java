@@ -27,8 +27,8 @@ import java.util.Set;
  */
 public final class SpillPlan {
     /**
-     * By default, RabbitMQ 4 would drop a pack at its 21st delivery. There is no size limit, because the service broker
-     * enforces one.
+     * The policy for the queues of packs. It raises the delivery limit, because by default RabbitMQ 4 drops a message
+     * at its 21st delivery. It has no size limit, because the service broker enforces one.
      */
     private static final Policy POLICY = new Policy(
             Policy.PREFIX + "spill",
@@ -43,10 +43,11 @@ public final class SpillPlan {
     private final Map<String, String> intakes = new HashMap<>();
 
     /**
-     * One spill.
+     * The spill of one queue.
      *
-     * @param queue the queue for which it was started
-     * @param target the queue that receives its kanban, which differs only if the service was renamed
+     * @param queue the queue for which the spill was started
+     * @param target the queue that receives the spilled kanban; it differs from {@code queue} only if the service was
+     *     renamed
      */
     public record Spill(String queue, String target) {
         /** Returns the queue that receives new kanban. */
@@ -129,7 +130,10 @@ public final class SpillPlan {
         return new Topology(desired.exchanges(), queues, bindings, policies, renamed, desired.ruleQueues());
     }
 
-    /** Returns the queue that senders currently publish to instead of the given one, or that queue itself. */
+    /**
+     * Returns the queue to which senders currently publish: the given queue's intake if it is diverted, or else the
+     * queue itself.
+     */
     public String entryQueue(String queue) {
         return intakes.getOrDefault(queue, queue);
     }
@@ -167,7 +171,10 @@ public final class SpillPlan {
                 && observed.policies().containsKey(POLICY.name());
     }
 
-    /** Returns whether the spill may refill its target. After a rename, the kanban of the former queue come first. */
+    /**
+     * Returns whether the spill may refill its target. After a rename, it must wait until the kanban of the former
+     * queue have been moved there.
+     */
     public boolean mayFeed(Spill spill) {
         return isOldEnough(spill.target()) && !awaitsMove(spill.target());
     }
@@ -187,8 +194,8 @@ public final class SpillPlan {
     }
 
     /**
-     * Returns the actions that prepare the direct route, which {@link RouteSwitch#CUT_OVER} then activates, or none if the
-     * receiver was removed.
+     * Returns the actions that prepare the direct route to the target, or none if the receiver was removed.
+     * {@link RouteSwitch#CUT_OVER} then activates that route.
      */
     public List<TopologyAction> prepareReturn(Spill spill) {
         return entryQueue(spill.target()).equals(spill.intake())
@@ -197,8 +204,8 @@ public final class SpillPlan {
     }
 
     /**
-     * Returns the actions that delete the spill's queues if they are empty, once the intake has been unused since the
-     * given time.
+     * Returns the actions that delete the spill's queues, or none unless the intake has been empty and unbound since
+     * the given time. A queue is deleted only if it is empty and has no consumer.
      */
     public List<TopologyAction> remove(Spill spill, Instant unusedSince) {
         return observed.queues().get(spill.intake()) instanceof ObservedQueue intake

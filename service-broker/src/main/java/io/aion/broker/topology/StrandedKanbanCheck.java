@@ -17,9 +17,11 @@ public final class StrandedKanbanCheck {
     private StrandedKanbanCheck() {}
 
     /**
-     * Returns a warning for each service with waiting kanban whose instance is neither in the file nor renamed.
+     * Returns a warning for each service that has kanban waiting for a removed instance. Renamed services get no
+     * warning.
      *
-     * @param unread the number of kanban in each queue without a consumer; a running instance finishes its own backlog
+     * @param unread the number of kanban in each queue that has no consumer; queues with a consumer are left out,
+     *     because a running instance finishes its own backlog
      */
     public static List<Fault> warnings(ServicesFile file, Map<String, Long> unread) {
         Map<String, Long> stranded = new TreeMap<>();
@@ -42,6 +44,7 @@ public final class StrandedKanbanCheck {
     }
 
     private static Fault warning(String service, long kanban) {
+        // The warning concerns the whole file, so it points at line 1.
         return Fault.warning(
                 1,
                 kanban + " kanban wait for " + service + ", or for numbers of it, that this file does not have: nothing"

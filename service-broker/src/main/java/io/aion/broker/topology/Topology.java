@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  * @param queues the queues by name
  * @param bindings all bindings
  * @param policies the policies by name
- * @param renamed the successor of each renamed service, which receives its waiting kanban, by old name
- * @param ruleQueues the queues that rules read
+ * @param renamed the new identity of each renamed service, by old name; its waiting kanban are moved there
+ * @param ruleQueues the input queues of rules, which are microservices that run inside AION
  */
 public record Topology(
         Map<String, Exchange> exchanges,

@@ -27,16 +27,16 @@ public sealed interface TopologyAction {
     record Switch(List<List<TopologyAction>> phases) implements TopologyAction {}
 
     /**
-     * Deletes a queue if it is still empty and has no consumer at that moment.
+     * Deletes a queue if it is still empty at that moment.
      *
-     * @param evenIfRead whether consumers are allowed, because they hold no kanban and will wait for the replacement
-     *     queue
+     * @param evenIfRead whether to delete the queue even if it has consumers; set this only if they hold no kanban and
+     *     will wait for the replacement queue
      */
     record DeleteQueue(Queue queue, boolean evenIfRead) implements TopologyAction {}
 
     /**
      * Moves kanban between queues and then changes bindings. The bindings change only after all waiting kanban have
-     * moved, so that kanban on the new route overtake at most those that arrived at that moment.
+     * moved. Kanban on the new route can therefore overtake only kanban that arrive during the change itself.
      *
      * @param moves the moves
      * @param then the binding changes, in order
@@ -54,7 +54,7 @@ public sealed interface TopologyAction {
      * @param from the source queue
      * @param to the target queue
      * @param leaveToReader whether a consumer of the source may finish the kanban there; if not, the move waits until
-     *     it is gone
+     *     the source has no consumer
      */
     record Move(String from, String to, boolean leaveToReader) {}
 
@@ -67,7 +67,7 @@ public sealed interface TopologyAction {
      *
      * @param actions the actions, in order
      * @param draining the queues that still exist although they were removed from services.yml
-     * @param refused the objects that can't be created, each with the reason and what to do
+     * @param refused one message for each object that can't be created, with the reason and a suggested fix
      * @param newQueues the queues that must not receive kanban yet
      * @param pending the changes in progress, one sentence each
      * @param next when to plan again even without an event, if ever

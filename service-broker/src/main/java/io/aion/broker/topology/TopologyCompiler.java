@@ -79,6 +79,7 @@ public final class TopologyCompiler {
         return renamed;
     }
 
+    /** Adds the log and the queues for dead and unrouted kanban. */
     private void addCommon() {
         queue(Names.LOG, QueueKind.LOG);
         for (String parked : new String[] {Names.DEAD, Names.UNROUTED}) {
@@ -128,9 +129,9 @@ public final class TopologyCompiler {
             service.keysOnRequest().stream().sorted().forEach(key -> addEdges(service, key));
             routes.devices().forEach(device -> addDeviceRoute(service, device));
             if (!service.nextService().containsKey(Kanban.DEFAULT_KEY)) {
-                // Without a default entry, a kanban with the default key is finished rather than unrouted, so route it
-                // to the log. Use no wildcard for the number: a removed instance that is working off its queue may
-                // still use the default entry of an earlier file.
+                // Without a default entry, a kanban with the default key ends its flow and must not count as unrouted.
+                // Route it to the log. Bind each instance number instead of a wildcard, because a removed instance may
+                // still be working off its queue with the default entry of an earlier file.
                 for (int number = 1; number <= service.scale(); number++) {
                     bindings.add(Binding.queue(
                             Names.route(service.name()), Names.afterKey(Kanban.DEFAULT_KEY, number), Names.LOG));
@@ -169,8 +170,8 @@ public final class TopologyCompiler {
     }
 
     /**
-     * Routes kanban that name a target device to that device's queue, regardless of their key. send-anything derives
-     * their next services from the sender and key.
+     * Routes kanban that name a target device to that device's queue, regardless of their key. The service
+     * send-anything reads that queue, and derives the next services from the sender and the key.
      */
     private void addDeviceRoute(Microservice service, String device) {
         String queue = Names.deviceQueue(device);

@@ -14,8 +14,8 @@ import java.time.Duration;
 public record TopologyLimits(long queueBytes, long parkedBytes, long logBytes, Duration logAge) {
 
     /**
-     * Returns the segment size of the log. Segments are deleted whole, so a tenth of the limit keeps the size within
-     * 10% of it.
+     * Returns the segment size of the log stream. RabbitMQ deletes whole segments only, so a segment of a tenth of the
+     * limit keeps the stream's size within 10% of the limit.
      */
     long logSegmentBytes() {
         return Math.clamp(logBytes / 10, 1, LogReaderSettings.MAX_SEGMENT_BYTES);

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 
 /**
  * Plans the actions that bring RabbitMQ to the desired topology, in an order that loses no kanban. Missing objects are
- * added from the receiving end outwards, and new queues are bound only after a pause. Obsolete bindings are then
+ * added from the receiving end outwards, and new queues are bound only after a delay. Obsolete bindings are then
  * removed from the sending end inwards, and finally empty queues are deleted.
  *
- * <p>The pause is needed because a crash of RabbitMQ can lose the messages of a queue that was just declared. Objects
- * that conflict with the desired ones are left alone, and are reported in {@code refused}.
+ * <p>The delay is needed because a crash of RabbitMQ can lose the messages of a queue that was just declared. Objects
+ * that conflict with the desired ones are left alone, and are reported in the plan.
  */
 public final class TopologyPlan {
 
@@ -83,9 +83,9 @@ public final class TopologyPlan {
     }
 
     /**
-     * Declares exchanges together with their bindings. Senders wait for a missing exchange, but their kanban to an
-     * unbound one would end up in {@code unrouted}. A client may send right after services.yml is applied, so a direct
-     * exchange is declared immediately before its first binding.
+     * Adds the missing exchanges and the binding changes. Senders wait for a missing exchange, but an exchange without
+     * bindings would pass their kanban to {@code unrouted}. A client may send to a direct exchange right after
+     * services.yml is applied, so such an exchange is declared immediately before its first binding.
      */
     private void addRoutes(BindingPlan bindings) {
         Map<String, TopologyAction> direct = new HashMap<>();
@@ -152,7 +152,10 @@ public final class TopologyPlan {
         }
     }
 
-    /** Detects a broken log. If RabbitMQ 4.3 is killed while declaring a stream, the stream may exist by name only. */
+    /**
+     * Reports a broken log. If RabbitMQ 4.3 is killed while declaring a stream, the stream may be listed although it
+     * does not work. Such a stream never gets a message count.
+     */
     private void checkLog(Instant now) {
         ObservedQueue existing = observed.queues().get(Names.LOG);
         if (existing != null

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.MissingNode;
 /** Queries the Actuator endpoints of AION's pods concurrently. */
 public final class PodSurvey {
 
-    /** The timeout of each of the two requests per pod. aionctl times out after 10 s. */
+    /** The timeout of each of the two requests per pod. Both must finish before aionctl times out after 10 s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final int CONCURRENCY = 16;
@@ -39,6 +39,7 @@ public final class PodSurvey {
             if (servicePods.isEmpty()) {
                 probes.add(() -> new PodHealth(service.name(), "", "", "NO_POD", "", "", false));
             }
+            // Only the service broker elects a leader. Its other pods are on standby.
             boolean hasLeader = elected && leader.startsWith(service.image() + "-");
             servicePods.forEach(pod -> probes.add(
                     () -> probe(service, pod, hasLeader && !pod.name().equals(leader))));
@@ -52,6 +53,7 @@ public final class PodSurvey {
         String host = pod.address().contains(":") ? "[" + pod.address() + "]" : pod.address();
         String actuator = "http://" + host + ":" + service.actuator() + "/actuator/";
         JsonNode info = get(actuator + "info");
+        // Skip the second request if the first one failed.
         JsonNode health = info.isMissingNode() ? info : get(actuator + "health");
         return new PodHealth(
                 service.name(),
@@ -63,7 +65,10 @@ public final class PodSurvey {
                 standby);
     }
 
-    /** Returns the response body regardless of the status, because an unhealthy service responds with 503. */
+    /**
+     * Returns the response body, or a missing node if the request fails. The HTTP status is ignored, because an
+     * unhealthy service responds with 503.
+     */
     private static JsonNode get(String url) {
         try (ServiceAnswer answer = new ServiceRequest("GET", url, TIMEOUT).send()) {
             return answer.json(JsonNode.class);

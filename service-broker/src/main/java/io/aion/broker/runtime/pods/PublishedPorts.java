@@ -10,8 +10,8 @@ public interface PublishedPorts extends AutoCloseable {
     PublishedPorts NONE = List::of;
 
     /**
-     * Returns one line per page or port that says where it is reachable, or why not. It may wait seconds for
-     * Kubernetes.
+     * Returns one line of text per page or port, with its address or the reason why it is unreachable. May block for
+     * seconds while it waits for Kubernetes.
      */
     List<String> addresses();
 
