@@ -73,6 +73,7 @@ final class BrokerLease extends LeaseLock {
 
     private void write(LeaderElectionRecord lease, Runnable request) {
         ClockReading sentAt = clock.get();
+        // execute() requires a result, which is not used here.
         boolean _ = execute(() -> {
             request.run();
             return true;
@@ -99,8 +100,8 @@ final class BrokerLease extends LeaseLock {
     }
 
     /**
-     * Converts a lease, using the time at which it was first observed as its renewal time. A manually created lease may
-     * lack any field.
+     * Converts a lease to the elector's record. The renewal time is replaced with the local time at which this process
+     * first observed the renewal. A manually created lease may lack any field.
      */
     @Override
     protected LeaderElectionRecord toRecord(Lease lease) {

@@ -65,8 +65,8 @@ final class Cluster implements AutoCloseable {
 
     private static <T extends HasMetadata> SharedIndexInformer<T> informer(
             Informable<T> resources, int pageSize, Runnable onChange) {
-        // A limit forces a consistent initial list. The API server's cache might still lack objects that the previous
-        // leader created.
+        // A limit makes the API server read the initial list from etcd instead of its cache. The cache might still lack
+        // objects that the previous leader created.
         SharedIndexInformer<T> informer = resources.withLimit((long) pageSize).runnableInformer(0);
         informer.addEventHandler(new ChangeListener<>(onChange));
         // Returning true makes the informer retry after any failure.
@@ -151,7 +151,10 @@ final class Cluster implements AutoCloseable {
         return found;
     }
 
-    /** Deletes an object after its pods. Does nothing if the object does not exist. */
+    /**
+     * Deletes an object in the foreground: Kubernetes removes its pods first. Does nothing if the object does not
+     * exist.
+     */
     void delete(HasMetadata object) {
         requireLeader();
         client.resource(object)

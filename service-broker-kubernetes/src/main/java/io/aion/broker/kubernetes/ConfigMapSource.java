@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigMapSource implements ServicesSource {
 
+    /** The accepted keys of the file in the ConfigMap, in order of preference. */
     private static final List<String> NAMES = List.of("services.yml", "project.yml");
 
     /**
@@ -96,7 +97,10 @@ public final class ConfigMapSource implements ServicesSource {
         return new SourceContent.Text(bytes.length > limit + 1 ? Arrays.copyOf(bytes, (int) limit + 1) : bytes);
     }
 
-    /** Returns the files of the ConfigMap. A key cannot contain {@code /}, so {@code ..} stands for it. */
+    /**
+     * Returns the files of the ConfigMap by path. A ConfigMap key cannot contain {@code /}, so {@code ..} is used
+     * instead: the key {@code a..b.csv} is the file {@code a/b.csv}.
+     */
     @Override
     public Map<String, byte[]> bundledFiles() {
         Map<String, byte[]> files = new HashMap<>();
@@ -121,6 +125,7 @@ public final class ConfigMapSource implements ServicesSource {
         informer.exceptionHandler((started, problem) -> {
             watchError = RequestSender.describe(problem);
             onChange.run();
+            // Returning true makes the informer retry.
             return true;
         });
         informer.start().thenRun(onChange);

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Reads this pod's {@code hostAliases} from {@code /etc/hosts}. Microservice pods get the same aliases, so that they
- * find RabbitMQ and the gateway while the master, and with it the cluster DNS, is unreachable.
+ * find RabbitMQ and the gateway even while the master node and its cluster DNS are unreachable.
  */
 public final class Hosts {
 

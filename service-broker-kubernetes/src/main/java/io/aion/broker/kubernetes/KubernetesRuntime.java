@@ -197,7 +197,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         } else if (before != null
                 && before.placeholderRunId().equals(runId)
                 && before.what() == PendingRequest.RequestKind.START) {
-            // The run exists only as a start request. Stop it if Kubernetes has accepted ("taken") the request, or else
+            // The run exists only as a start request. Stop the run if Kubernetes has accepted the request, or else
             // cancel the request. A request in flight cannot be cancelled, so a later call has to stop the run.
             if (before.taken()) {
                 submit(before.toStop(epochs.incrementAndGet(), clock.get()));

@@ -38,6 +38,7 @@ final class LeaderLabel {
 
     private void removeFrom(String name) {
         try {
+            // In a JSON merge patch, null removes the label.
             patch(name, "null");
         } catch (KubernetesClientException e) {
             // A pod that has been deleted in the meantime needs no change.

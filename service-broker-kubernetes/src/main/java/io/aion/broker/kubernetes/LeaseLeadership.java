@@ -39,7 +39,7 @@ public final class LeaseLeadership implements Leadership {
     private volatile Runnable onChange = () -> {};
     private volatile HeldLease heldLease;
     private volatile String leader = "";
-    /** The last term in which {@link #labelPod} has finished, so that requests reach this process. */
+    /** The last term for which {@link #labelPod} has finished. Requests reach this process only after that. */
     private volatile long labelledTerm = NONE;
 
     private volatile String lastError = "";
@@ -90,8 +90,8 @@ public final class LeaseLeadership implements Leadership {
     }
 
     /**
-     * Takes part in the election until closed. An elector ends after one term or a failure, so each round needs a new
-     * one.
+     * Takes part in the election until closed. An elector ends after one term or a failure, so each round creates a new
+     * elector.
      */
     private void runElection() {
         LOG.info("stands for the lease {} as {}", settings.lease(), settings.name());
@@ -128,6 +128,7 @@ public final class LeaseLeadership implements Leadership {
                 settings.renewDeadline(),
                 settings.renewEvery(),
                 callbacks,
+                // Release the lease when the election is cancelled.
                 true,
                 settings.lease()) {
             /**

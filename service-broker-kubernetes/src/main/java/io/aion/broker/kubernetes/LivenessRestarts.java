@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds containers that the kubelet killed after a failed liveness probe. Only Events distinguish this from a crash.
+ * Finds containers that the kubelet killed after a failed liveness probe. Only Kubernetes Events distinguish such a
+ * kill from a crash.
  */
 record LivenessRestarts(KubernetesAccess access) {
 

@@ -34,6 +34,7 @@ final class LogBuffer extends OutputStream {
         long deadline = System.nanoTime() + timeoutNanos;
         try {
             while (pending.size() > CAPACITY && !closed && System.nanoTime() < deadline) {
+                // Round the remaining nanoseconds up to milliseconds, because wait(0) would wait forever.
                 wait(1 + (deadline - System.nanoTime()) / 1_000_000);
             }
         } catch (InterruptedException e) {
@@ -46,15 +47,18 @@ final class LogBuffer extends OutputStream {
         pending.write(bytes, from, length);
     }
 
-    /** Removes and returns all complete lines. Kubernetes splits lines longer than 16 KiB. */
+    /**
+     * Removes and returns all complete lines. A partial line never fills the buffer, because Kubernetes splits lines
+     * longer than 16 KiB.
+     */
     synchronized String takeLines() {
         byte[] all = pending.toByteArray();
         return take(all, lastLineEnd(all));
     }
 
     /**
-     * Removes and returns all complete lines. Returns a partial line only if it fills the buffer or has not grown since
-     * the last call.
+     * Removes and returns all complete lines. If there are none, returns the partial line, provided that it fills the
+     * buffer or has not grown since the last call.
      */
     synchronized String takeAvailable(List<String> secrets) {
         byte[] all = pending.toByteArray();
@@ -77,6 +81,7 @@ final class LogBuffer extends OutputStream {
         return pending.toString(StandardCharsets.UTF_8).indexOf('\n') < 0;
     }
 
+    /** Makes all current and future writes fail. */
     synchronized void end() {
         closed = true;
         notifyAll();

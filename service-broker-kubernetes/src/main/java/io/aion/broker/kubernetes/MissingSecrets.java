@@ -6,7 +6,10 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 
-/** Replaces {@code kubectl create} in the service broker's init container, whose image has no kubectl. */
+/**
+ * Creates missing Secrets. The service broker's init container runs this program instead of {@code kubectl create},
+ * because its image has no kubectl.
+ */
 public final class MissingSecrets {
 
     private MissingSecrets() {}

@@ -6,7 +6,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
 
 /**
  * Excludes Spring Cloud's auto-configuration, which would make the service broker's startup and health depend on the
- * Kubernetes API server (ADR 8). {@link PodDiscovery} builds the only part that AION uses.
+ * Kubernetes API server (see ADR 8 in docs/internals/adr). {@link PodDiscovery} builds the only part that AION uses.
  */
 public final class NoCloudAutoConfiguration implements AutoConfigurationImportFilter {
 

@@ -100,7 +100,10 @@ final class PageServices implements PublishedPorts {
         }
     }
 
-    /** Applies the Services and the policy, and returns the reason for each failure by page name. */
+    /**
+     * Applies the Services and the policy, and updates {@link #refusedPages}. Returns the reason for each failure by
+     * page name.
+     */
     private synchronized Map<String, String> reconcile() {
         Map<String, String> failed = new TreeMap<>();
         Map<String, String> refused = new TreeMap<>();
@@ -144,8 +147,8 @@ final class PageServices implements PublishedPorts {
     }
 
     /**
-     * Deletes obsolete objects. This includes a Service whose node port changes, so that two pages can swap their
-     * ports.
+     * Deletes the Services of removed pages, and the policy if no page is left. Also deletes a Service whose node port
+     * changes, so that two pages can swap their ports.
      */
     private void deleteObsolete(List<UserPage> pages) {
         for (Service existing : client.services()

@@ -60,6 +60,7 @@ final class PodDiscovery implements PodFinder {
                 List.of(active.services()),
                 List.of(active.endpoints()),
                 KubernetesDiscoveryProperties.DEFAULT,
+                // A filter that accepts every Service.
                 _ -> true);
         if (!discovery.getServices().contains(SERVICE)) {
             throw new IOException("the namespace has no Service " + SERVICE + "; apply the manifests of this version");
@@ -74,8 +75,8 @@ final class PodDiscovery implements PodFinder {
     }
 
     /**
-     * Looks up the pod's name and node in the endpoints, because a {@link ServiceInstance} identifies it only by UID.
-     * The pod itself is not asked, since it may hang.
+     * Looks up the pod's name and node in the endpoints, because a {@link ServiceInstance} identifies the pod only by
+     * UID. The pod itself is not asked, since it may hang.
      */
     private static Stream<FoundPod> toPod(ServiceInstance instance, List<EndpointAddress> addresses) {
         return addresses.stream()

@@ -85,7 +85,8 @@ public final class PodLaunchResolver implements LaunchResolver {
         all.put("AION_HOME", PodSettings.HOME);
         Neighbours.referencedBy(file, service)
                 .forEach(other -> all.put(Neighbours.variable(other.name()), ObjectNames.service(other.name(), 1)));
-        // Leave AION_SERVICES_DIR unset while a legacy database exists, so that its path stays unexpanded.
+        // Leave AION_SERVICES_DIR unset while a legacy database exists. The database's path then stays unexpanded, and
+        // keeps pointing to the legacy file.
         if (NamedFiles.neededInPod(service)
                 && legacyDatabase(settings.home(), service, number).isEmpty()) {
             all.put(NamedFiles.VARIABLE, PodSettings.SERVICES_DIR);
@@ -120,8 +121,9 @@ public final class PodLaunchResolver implements LaunchResolver {
     }
 
     /**
-     * Finds an SQLite file at its legacy location. Earlier versions did not expand {@code $(AION_SERVICES_DIR)}, so
-     * {@code sql} created its file in a folder with that literal name. That file stays in use until the user moves it.
+     * Finds an SQLite file at its legacy location. Earlier versions did not expand {@code $(AION_SERVICES_DIR)}, so the
+     * {@code sql} connector created its file in a folder with that literal name. That file stays in use until the user
+     * moves it.
      *
      * @return the path relative to AION's home, or empty if there is no such file
      */

@@ -64,8 +64,8 @@ final class PodOutputReader implements OutputReader {
     }
 
     /**
-     * Groups lines of the form {@code TIMESTAMP TEXT} into chunks. Skips a line unless it has a timestamp after the
-     * last one.
+     * Groups lines of the form {@code TIMESTAMP TEXT} into chunks. Skips a line unless its timestamp is later than that
+     * of the last line read.
      */
     private void read(String lines) {
         StringBuilder text = new StringBuilder();

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the requests to start, change or stop an instance to Kubernetes, and retries each until it is accepted
- * ("taken") or superseded. Each request has a sequence number, its epoch, and a newer request for the same instance
- * supersedes it. Also updates Services and rolls back failed Deployments in the background.
+ * Sends the requests to start, change or stop an instance to Kubernetes, and retries each until it is accepted or
+ * superseded. Each request has a sequence number, its epoch, and a newer request for the same instance supersedes it.
+ * Also updates Services and rolls back failed Deployments in the background.
  */
 final class RequestSender implements AutoCloseable {
 
@@ -54,7 +54,10 @@ final class RequestSender implements AutoCloseable {
     private final Set<Long> inFlight = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean syncing = new AtomicBoolean();
-    /** The UID and generation of failed Deployments that have no revision to roll back to, by name. */
+    /**
+     * The failed Deployments that have no revision to roll back to. Maps each name to {@code UID/generation}, so that a
+     * changed Deployment is checked again.
+     */
     private final Map<String, String> noRollback = new ConcurrentHashMap<>();
 
     /** The last logged failure to update Services or the Secret. */
@@ -240,6 +243,7 @@ final class RequestSender implements AutoCloseable {
         String reason = Observation.describeFailure(deployment, cluster.pods(), secrets);
         Optional<Deployment> before = Rollback.toPrevious(deployment, cluster.replicaSets(deployment), reason);
         if (before.isPresent()) {
+            // 'true': the Deployment is known to be managed by AION.
             cluster.apply(before.get(), true);
             LOG.warn("{} is as it was before: of its changed definition no pod became ready in time, {}", name, reason);
         } else {
@@ -282,6 +286,7 @@ final class RequestSender implements AutoCloseable {
         if (problem instanceof KubernetesClientException e) {
             String status =
                     Optional.ofNullable(e.getStatus()).map(Status::getMessage).orElse("");
+            // Without an HTTP status code, no response arrived.
             if (e.getCode() <= 0) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 return "Kubernetes can't be reached: " + cause;

@@ -59,7 +59,7 @@ final class SupportingObjects {
         return hasDesired && (!planServices().isEmpty() || secretNeedsUpdate());
     }
 
-    /** Compares the desired Services (the "front" of each launch) with the existing ones. */
+    /** Compares the desired Services with the existing ones. */
     private KubernetesServicePlan planServices() {
         return KubernetesServicePlan.plan(
                 desired.stream().flatMap(launch -> launch.front().stream()).toList(),
@@ -120,6 +120,7 @@ final class SupportingObjects {
         }
         SecretPlan plan = plan(secretData);
         if (!plan.data().equals(secretData)) {
+            // 'false': first check that an existing Secret with this name is managed by AION.
             cluster.apply(Workloads.secret(plan.data(), namespace), false);
             secretData = plan.data();
         }

@@ -21,7 +21,7 @@ final class ImageCauses {
             "ImageInspectError",
             "RegistryUnavailable",
             "SignatureValidationFailed");
-    /** Lower-case fragments of the pull errors which mean that the registry denied access. */
+    /** Lower-case fragments of pull errors. They indicate that the registry denied access. */
     private static final List<String> REFUSED = List.of(
             "401 unauthorized",
             "403 forbidden",
@@ -126,8 +126,8 @@ final class ImageCauses {
     }
 
     /**
-     * Diagnoses denied registry access. A missing pull Secret is reported only here, because the default one is
-     * optional.
+     * Diagnoses denied registry access. A missing pull Secret is reported only when access was denied, because the
+     * default pull Secret is optional.
      */
     private static Cause refused(String name, String image, String error, List<Event> events) {
         String secrets = events.stream()

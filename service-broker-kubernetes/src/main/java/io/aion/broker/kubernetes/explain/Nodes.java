@@ -25,7 +25,10 @@ final class Nodes {
                         .findFirst();
     }
 
-    /** Adds a note to a node-related cause that details are missing because AION is not allowed to list nodes. */
+    /**
+     * Returns the cause with a hint that AION may not list nodes, and so lacks details. A cause that is unrelated to
+     * nodes is returned unchanged.
+     */
     static Cause withPermissionHint(Cause cause) {
         return switch (cause.code()) {
             case NO_NODE_CPU,

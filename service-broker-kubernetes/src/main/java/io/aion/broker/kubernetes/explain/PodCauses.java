@@ -35,8 +35,8 @@ public final class PodCauses {
     }
 
     /**
-     * Returns the cause, or an empty list if the instance runs or Kubernetes adds nothing to what the service broker
-     * knows.
+     * Returns the cause as a list of one element. The list is empty if the instance runs, or if Kubernetes reports
+     * nothing that the service broker does not know already.
      */
     public static List<Cause> diagnose(PodFacts facts) {
         return new PodCauses(facts)
@@ -111,10 +111,15 @@ public final class PodCauses {
     }
 
     /**
-     * Returns a cause if the pod's node is offline. If nodes can't be listed, this is inferred from a pod that is not
-     * Ready although ContainersReady is true. For an offline node, the control plane clears only Ready, whereas a
-     * working kubelet clears both. A readiness gate can cause the same state, so it rules this inference out. A
-     * NodeNotReady event is evidence too, but it expires after an hour.
+     * Returns a cause if the pod's node is offline. If nodes can't be listed, the node counts as offline when the pod
+     * is not Ready and one of these holds:
+     *
+     * <ul>
+     *   <li>ContainersReady is still true. The control plane clears only Ready for an offline node, whereas a working
+     *     kubelet clears both conditions. Pods with a readiness gate are excluded, because a gate can cause the same
+     *     state.
+     *   <li>There is a NodeNotReady event. Events expire after an hour.
+     * </ul>
      */
     private Optional<Cause> nodeOffline(Pod pod) {
         String node = pod.getSpec().getNodeName();
@@ -152,7 +157,8 @@ public final class PodCauses {
     }
 
     /**
-     * Reports the eviction of the previous pod while its replacement is new, since that is likely to be evicted too.
+     * Reports the eviction of the previous pod while the replacement pod is new. The replacement is likely to be
+     * evicted too.
      */
     private Optional<Cause> recentEviction(Pod pod) {
         Optional<Instant> started = Containers.parseTime(pod.getStatus().getStartTime());

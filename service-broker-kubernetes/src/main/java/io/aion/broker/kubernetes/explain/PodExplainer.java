@@ -31,8 +31,8 @@ public final class PodExplainer implements CauseSource {
 
     private static final int MAX_CAUSE_DEPTH = 10;
     /**
-     * How long an unresponsive API server is not queried again, so that a caller does not wait for one timeout per
-     * instance.
+     * How long to wait before an unresponsive API server is queried again. Without this delay, a caller would wait for
+     * one timeout per instance.
      */
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
@@ -98,7 +98,8 @@ public final class PodExplainer implements CauseSource {
         if (!causes.isEmpty()) {
             return causes;
         }
-        // Only events can explain a missing or pending pod, so report it if reading them was forbidden.
+        // Only events can explain a missing or pending pod. If reading them was forbidden, report the missing
+        // permission.
         boolean needsEvents = facts.pods().isEmpty()
                 || facts.pods().stream()
                         .anyMatch(pod -> "Pending".equals(pod.getStatus().getPhase()));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What Kubernetes reports about one instance.
+ * The Kubernetes objects and events from which one instance is diagnosed.
  *
  * @param id the instance
  * @param deployment its Deployment, if any

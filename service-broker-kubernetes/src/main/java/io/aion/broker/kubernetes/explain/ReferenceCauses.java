@@ -15,6 +15,7 @@ final class ReferenceCauses {
 
     private ReferenceCauses() {}
 
+    /** Returns a cause if the message reports a missing Secret or ConfigMap, or a missing key in one. */
     static Optional<Cause> missing(String name, String message) {
         Matcher missing = MISSING.matcher(message);
         if (missing.find()) {

@@ -146,7 +146,8 @@ final class SchedulingCauses {
         // Convert the scheduler's "key: value" to "key=value", or to "key" if there is no value.
         String taint =
                 KubernetesMessages.group(TAINT, message).replace(": ", "=").replaceAll("=$", "");
-        // The taint is irrelevant if it may belong to a node other than the target.
+        // Report the taint only if it must be the target's. If some nodes failed the node selector, the taint may
+        // belong to one of them.
         if (!taint.isEmpty() && (target.isEmpty() || !message.contains("didn't match Pod's node affinity"))) {
             return taint(taint, target.isEmpty() ? "every node" : "node " + target);
         }
@@ -161,6 +162,7 @@ final class SchedulingCauses {
     }
 
     private Cause insufficient(String resource) {
+        // CPU, memory and GPUs have their own codes. Any other resource gets the general one.
         CauseCode code = resource.equals("cpu")
                 ? CauseCode.NO_NODE_CPU
                 : resource.equals("memory")

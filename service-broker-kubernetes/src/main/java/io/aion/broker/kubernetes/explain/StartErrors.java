@@ -14,7 +14,8 @@ final class StartErrors {
             Pattern.compile("exec (\\S+?): exec format error|exec user process caused: exec format error");
 
     /**
-     * Matches a missing shebang interpreter. The program itself exists, or the container would not have been created.
+     * Matches the error for a missing shebang interpreter. The error names the program, but the program itself exists:
+     * otherwise the container would not have been created.
      */
     private static final Pattern INTERPRETER = Pattern.compile(
             "^exec (\\S+?): no such file or directory|exec user process caused: no such file or directory",

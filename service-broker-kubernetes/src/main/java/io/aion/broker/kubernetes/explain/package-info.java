@@ -1,6 +1,6 @@
 /**
- * Diagnoses why an instance has no running pod. The explainer and its reader query Kubernetes; the other classes are
- * pure functions.
+ * Diagnoses why an instance has no running pod. Only {@code PodExplainer} and {@code FactsReader} query Kubernetes. The
+ * other classes are pure functions.
  */
 @NullMarked
 package io.aion.broker.kubernetes.explain;

@@ -114,6 +114,7 @@ public final class Containers {
         return new Exit(
                 end.getExitCode() == null ? OptionalInt.empty() : OptionalInt.of(end.getExitCode()),
                 parseTime(end.getFinishedAt()).orElse(Instant.EPOCH),
+                // Not stopped at AION's request.
                 false,
                 lastLines(lines));
     }
@@ -135,6 +136,7 @@ public final class Containers {
         return statusOf(pod)
                 .flatMap(container -> Stream.of(container.getState(), container.getLastState())
                         .filter(Objects::nonNull)
+                        // Take the start time from the running or the terminated state. A waiting state has none.
                         .map(state -> state.getRunning() != null
                                 ? state.getRunning().getStartedAt()
                                 : state.getTerminated() != null

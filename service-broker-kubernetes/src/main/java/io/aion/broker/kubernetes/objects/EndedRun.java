@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A terminated container whose log is still on its node.
  *
- * @param replaced whether the pod has restarted the container or is about to; its log is then available as
- *     {@code previous}
+ * @param replaced whether the pod has restarted the container or is about to; Kubernetes then serves its log as that of
+ *     the previous container
  */
 public record EndedRun(Pod pod, boolean replaced) {
 
-    /** Returns the terminated container of the newest pod of the instance that has one. */
+    /** Returns the latest terminated container of the instance, taken from the newest pod that has such a container. */
     public static Optional<EndedRun> newest(Collection<Pod> pods, InstanceId id) {
         List<Pod> ended = pods.stream()
                 .filter(pod ->

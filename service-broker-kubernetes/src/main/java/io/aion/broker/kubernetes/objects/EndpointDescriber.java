@@ -8,10 +8,11 @@ import java.util.stream.Stream;
  * Describes to the operator where the user's web pages and the microservices' ports can be reached on Kubernetes, in
  * one line each.
  *
- * @param node the address of a node
+ * @param node the address of a node, at which node ports are reachable
  */
 public record EndpointDescriber(String namespace, String node) {
 
+    /** Describes the address of a page. */
     public String describe(UserPage page) {
         String prefix = "page " + page.name() + ": " + (page.certificate().isEmpty() ? "http://" : "https://");
         if (page.nodePort() != 0) {
@@ -25,9 +26,9 @@ public record EndpointDescriber(String namespace, String node) {
     }
 
     /**
-     * Describes the ports of a microservice. With {@code network: NodePort}, these are the {@code ports} that it
-     * declares in services.yml. Otherwise the declared ports are omitted, because only other microservices use them.
-     * That leaves the port that AION exposes automatically: the {@code listen} port of a built-in connector.
+     * Describes the exposed ports of a microservice. With {@code network: NodePort}, these are the {@code ports} that
+     * it declares in services.yml. Otherwise only the {@code listen} port of a built-in connector is described, which
+     * AION exposes automatically. The declared ports are then omitted, because only other microservices use them.
      */
     public Stream<String> describe(Microservice service) {
         String name = ObjectNames.service(service.name(), 1);

@@ -39,6 +39,7 @@ final class Fingerprint {
             add(mac, name);
             add(mac, value);
         });
+        // The first 16 bytes of the HMAC.
         return HexFormat.of().formatHex(mac.doFinal(), 0, 16);
     }
 

@@ -10,9 +10,11 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 final class HeartbeatProbe {
 
     /**
-     * Fails once the counter has been unchanged for five probes, or for 25 if the process is computing or waiting for
-     * the disk. A process without a counter is still starting. The script is inline, because a node may have the image
-     * of an earlier AION version.
+     * The probe's script. It fails once the heartbeat counter has been unchanged for five probes. If the process is
+     * computing or waiting for the disk, it allows 25 probes. To achieve both, an unchanged counter adds 5 or 1 to
+     * {@code still}, and the script fails at 25. A process without a counter is still starting.
+     *
+     * <p>The script is inline, because a node may have the image of an earlier AION version.
      */
     private static final String SCRIPT = """
             file=`find /proc/[0-9]*/fd -lname '/memfd:aion-heartbeat*' -print -quit 2>/dev/null`

@@ -75,7 +75,8 @@ final class InstanceServices {
     }
 
     /**
-     * Builds the Service, or returns empty without ports. An annotation holds its hash, by which changes are detected.
+     * Builds the Service, or returns empty if the microservice exposes no ports. An annotation holds the Service's
+     * hash, so that changes can be detected.
      */
     static Optional<Service> build(Microservice service, int number, String namespace) {
         if (ports(service).isEmpty()) {

@@ -29,7 +29,10 @@ public final class Jobs {
         return run >= ObjectNames.MAX_RUN ? 1 : run + 1;
     }
 
-    /** Compares run numbers, allowing for wraparound. Timestamps are not used, because the clock may be set back. */
+    /**
+     * Compares run numbers, allowing for wraparound: if they are more than half the range apart, the smaller number is
+     * the later run. Timestamps are not used, because the clock may be set back.
+     */
     static int compare(int one, int other) {
         return Math.abs(one - other) > ObjectNames.MAX_RUN / 2
                 ? Integer.compare(other, one)
@@ -62,8 +65,8 @@ public final class Jobs {
     }
 
     /**
-     * Returns whether the Job is marked Complete or Failed. Its pod terminates earlier, but must not be deleted before
-     * then.
+     * Returns whether the Job is marked Complete or Failed. The Job's pod terminates earlier, but must not be deleted
+     * until the Job has that mark.
      */
     public static boolean ended(Job job) {
         return finalCondition(job).isPresent();

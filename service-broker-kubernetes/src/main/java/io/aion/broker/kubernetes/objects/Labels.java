@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The labels and annotations of the objects that the service broker manages. {@code app.kubernetes.io/name} is not
- * used, because it selects AION's own services, and a microservice may have the same name as one of them.
+ * The labels and annotations of the objects that the service broker manages. The label {@code app.kubernetes.io/name}
+ * is not used, because it selects AION's own services, and a microservice may have the same name as one of them.
  */
 public final class Labels {
 
@@ -18,26 +18,27 @@ public final class Labels {
     /** The value of {@link #MANAGED_BY}. */
     public static final String AION = "aion";
 
-    /** The digest of the definition from which an object was created. */
+    /** The annotation with the digest of the definition from which an object was created. */
     public static final String FINGERPRINT = "aion.io/fingerprint";
 
-    /** The queue that an instance reads. Absent if it reads none. */
+    /** The annotation with the queue that an instance reads. Absent if it reads none. */
     public static final String QUEUE = "aion.io/queue";
 
-    /** The number of kanban that were waiting when the instance was started. */
+    /** The annotation with the number of kanban that were waiting when the instance was started. */
     public static final String WAITING = "aion.io/waiting";
 
-    /** The request that created a Job, so that a retry recognizes the Job. */
+    /** The annotation that identifies the request that created a Job, so that a retry recognizes the Job. */
     public static final String REQUEST = "aion.io/order";
 
-    /** The fingerprint of a definition that was rolled back because no pod became ready. */
+    /** The annotation with the fingerprint of a definition that was rolled back because no pod became ready. */
     static final String ROLLED_BACK = "aion.io/refused";
 
-    /** The reason for the rollback. */
+    /** The annotation with the reason for the rollback. */
     static final String ROLLBACK_REASON = "aion.io/refused-because";
 
     static final String SERVICE = "aion.io/service";
     static final String NUMBER = "aion.io/number";
+    /** The label that numbers the copies of one instance, from 1. Only {@code multiple} microservices have several. */
     static final String COPY = "aion.io/copy";
 
     private Labels() {}

@@ -93,8 +93,8 @@ public final class Observation {
     }
 
     /**
-     * Adds a run. Among the runs of one instance, a live run wins over an ended one, then a Deployment over a Job, then
-     * the newer.
+     * Adds a run, but keeps only one run per instance. A live run is preferred to an ended one, then a Deployment to a
+     * Job, and then the newer run to the older.
      */
     private void add(ObservedRun observed) {
         runs.merge(observed.run().id(), observed, (before, after) -> {
@@ -142,6 +142,7 @@ public final class Observation {
                 job,
                 job.getMetadata().getUid(),
                 Run.Kind.POD,
+                // No pod is passed, so a Job's run starts at the Job's creation.
                 null,
                 pendingReason,
                 stopping,
@@ -177,7 +178,7 @@ public final class Observation {
                 object);
     }
 
-    /** Returns how many messages were waiting when the run was started, if that was recorded. */
+    /** Returns how many kanban were waiting when the run was started, if that was recorded. */
     private static OptionalInt waiting(Map<String, String> annotations) {
         try {
             String waiting = annotations.get(Labels.WAITING);
@@ -194,6 +195,7 @@ public final class Observation {
                         condition.getType().equals("Complete") ? OptionalInt.of(0) : OptionalInt.empty(),
                         Containers.parseTime(condition.getLastTransitionTime())
                                 .orElseGet(() -> Containers.created(job)),
+                        // Not stopped at AION's request.
                         false,
                         describeFailure(condition)));
     }

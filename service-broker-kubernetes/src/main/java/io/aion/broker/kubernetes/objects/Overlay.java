@@ -15,11 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The observed runs (executions of instances), adjusted for requests whose effect is not visible yet. Without this, the
- * planner, which decides what to start and stop, would repeat those requests. A request is "taken" once Kubernetes has
- * accepted it.
+ * planner, which decides what to start and stop, would repeat those requests.
  *
  * <p>A rejected start appears as a run that is still starting, with the reason. If it appeared as failed, the planner
- * would blame the first message in the instance's queue.
+ * would blame the first kanban in the instance's queue for the failure.
  *
  * <p>A run's object is its Deployment or Job, identified by its UID. A fingerprint is a hash of a pod definition, so a
  * run is up to date if its fingerprint equals the requested one.
@@ -133,6 +132,7 @@ public record Overlay(List<Run> runs, List<PendingRequest> settled) {
                 Optional.empty());
     }
 
+    /** Marks a run as starting with the requested definition. The request's last error, if any, replaces the status. */
     private static Run withStatus(Run run, PendingRequest request, String status) {
         return new Run(
                 run.id(),

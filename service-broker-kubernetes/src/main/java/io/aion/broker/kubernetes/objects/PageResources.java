@@ -13,8 +13,8 @@ import java.util.Map;
 
 /**
  * Builds the Services and the NetworkPolicy for the web pages that users define in services.yml. Only {@code nodePort}
- * exposes a page outside its namespace, because a page with {@code listen: 0.0.0.0} may rely on an Ingress for
- * authentication.
+ * exposes a page outside its namespace. {@code listen: 0.0.0.0} alone does not, because such a page may rely on an
+ * Ingress for authentication, which direct access would bypass.
  */
 public final class PageResources {
 

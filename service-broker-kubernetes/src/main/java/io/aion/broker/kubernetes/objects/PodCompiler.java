@@ -52,7 +52,8 @@ public final class PodCompiler {
     /**
      * Creates a compiler.
      *
-     * @param key the HMAC key for fingerprints, which cover secrets but are visible to anyone who can read a Deployment
+     * @param key the HMAC key for fingerprints. They need a key because they cover secrets, and anyone who can read a
+     *     Deployment can see them
      */
     public PodCompiler(PodSettings settings, byte[] key) {
         this.settings = settings;
@@ -69,7 +70,9 @@ public final class PodCompiler {
         return ObjectNames.fault(service).or(() -> InstanceServices.fault(service));
     }
 
-    /** Builds the pod template, Service and secrets of one instance. The microservice must have no {@link #fault}. */
+    /**
+     * Builds the pod template, Service and secrets of one instance. The microservice must have passed {@link #fault}.
+     */
     public PodLaunch compile(Microservice service, int number, Variables variables) {
         // Node.js programs may need a preload script, which lets aion-core's client connect to RabbitMQ 4.1 and newer.
         boolean preloads = NodePreload.isNeeded(service);
@@ -154,8 +157,8 @@ public final class PodCompiler {
         ContainerBuilder container = new ContainerBuilder()
                 .withName(ObjectNames.instance(service.name(), number))
                 .withImage(image)
-                // Never pull the built-in connectors' image with the default prefix, which belongs to someone else on
-                // Docker Hub.
+                // Never pull the built-in connectors' image if it has the default prefix. On Docker Hub, that prefix
+                // belongs to someone else.
                 .withImagePullPolicy(
                         image.startsWith("latonaio/" + ServiceImages.READY_MADE + ":") ? "Never" : "IfNotPresent")
                 .withCommand(command(service, number))
@@ -222,10 +225,12 @@ public final class PodCompiler {
         }
         List<String> command = new ArrayList<>(service.command());
         String program = command.getFirst();
+        // Resolve a relative path against the folder of services.yml.
         if (program.contains("/") && !program.startsWith("/") && !program.startsWith("$(")) {
             command.set(0, PodSettings.SERVICES_DIR + "/" + program);
         }
-        // workingDir is not used, because a missing directory would be created with root as its owner.
+        // Create and enter the working directory in a shell. With workingDir, a missing directory would be created with
+        // root as its owner.
         String directory = PodSettings.HOME + "/Data/" + service.name() + "_" + number;
         command.addAll(0, List.of("sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", directory));
         return command;

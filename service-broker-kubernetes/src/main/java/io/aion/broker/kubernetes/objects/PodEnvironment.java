@@ -52,7 +52,8 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
                         .endValueFrom()
                         .build());
             } else {
-                // Variables have already been expanded, so escape any remaining $(NAME).
+                // AION has already expanded its variables. Escape each '$', so that Kubernetes does not expand $(NAME)
+                // again.
                 variables.add(new EnvVar(name, value.replace("$", "$$"), null));
             }
         });

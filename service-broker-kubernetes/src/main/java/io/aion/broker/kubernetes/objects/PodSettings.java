@@ -36,7 +36,7 @@ public record PodSettings(
     /** AION's home directory inside every pod. */
     public static final String HOME = "/var/lib/aion";
 
-    /** {@code AION_SERVICES_DIR} of the pods that need it. */
+    /** The folder of services.yml inside a pod, which is the value of {@code AION_SERVICES_DIR}. */
     public static final String SERVICES_DIR = HOME + "/config";
 
     public PodSettings {

@@ -53,8 +53,8 @@ record PodStorage(PodSettings settings, Microservice service) {
     }
 
     /**
-     * Keeps all pods that share the claim on one node. This holds even while that node is unreachable, as long as one
-     * of the pods remains on it.
+     * Returns the affinity that keeps all pods that share the claim on one node, or null without a claim. It applies
+     * even while that node is unreachable, as long as one of the pods remains on it.
      */
     @Nullable
     Affinity affinity() {
@@ -76,7 +76,7 @@ record PodStorage(PodSettings settings, Microservice service) {
         List<VolumeMount> mounts =
                 new ArrayList<>(List.of(homeMount(DATA, "Data").build()));
         if (hasServicesDir()) {
-            // A user's own program may always write there.
+            // A user's own program may always write to the config folder.
             boolean writes = service.readyMadeProgram().map(WRITERS::contains).orElse(true);
             mounts.add(homeMount(CONFIG, "config").withReadOnly(!writes).build());
         }
@@ -133,8 +133,9 @@ record PodStorage(PodSettings settings, Microservice service) {
     }
 
     /**
-     * Returns whether the microservice's {@code targetNode} keeps it from sharing AION's folders. With a claim, any
-     * {@code targetNode} does, because AION may move to another node.
+     * Returns whether the microservice's {@code targetNode} prevents it from sharing AION's folders. Without a claim,
+     * only a node other than AION's prevents that. With a claim, any {@code targetNode} does, because AION may move to
+     * another node.
      */
     boolean hasSeparateStorage() {
         return !service.targetNode().isEmpty()

@@ -26,6 +26,7 @@ public final class PodWarnings {
     private static final Pattern CALLS_LOOPBACK =
             Pattern.compile("(?i)(?:[^/]*://(?:[^/]*@)?)?" + LOOPBACK + "(?:[:/?].*)?");
 
+    /** The settings of built-in connectors that may contain a file path. */
     private static final List<String> PATH_SETTINGS = List.of("path", "folder", "read", "serial", "url");
 
     private final Microservice service;
@@ -117,7 +118,10 @@ public final class PodWarnings {
         }
     }
 
-    /** Warns if the microservice asks for real-time scheduling, or has a cycle time so short that it needs it. */
+    /**
+     * Warns if the microservice asks for real-time scheduling without being privileged, or has a cycle so short that
+     * RabbitMQ needs real-time scheduling.
+     */
     private void checkPriority() {
         if (CyclePriority.requested(service).isPresent() && !service.privileged()) {
             add("can't start, because a pod may not run 'chrt'", "remove it, or set 'privileged: yes' and run as root");

@@ -11,8 +11,8 @@ public final class RunMasker {
     private RunMasker() {}
 
     /**
-     * Returns the run with the given values replaced by {@code ***} in its last output lines, and in the reason why it
-     * has not started yet ({@code coming}).
+     * Returns the run with the secrets replaced by {@code ***}. They are replaced in its last output lines, and in the
+     * reason why it has not started yet.
      */
     public static Run mask(Run run, List<String> secrets) {
         if (run.exit().isEmpty() && run.coming().isEmpty()) {

@@ -32,7 +32,8 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
      * Plans the new content. Instances that are already in the Secret take precedence over new ones.
      *
      * @param current the current content
-     * @param running the instances that have a pod, desired or not, since Kubernetes may have to restart it
+     * @param running the instances that have a pod, desired or not; their entries stay, because Kubernetes may have to
+     *     restart the pod
      * @param desired the pods that services.yml defines
      */
     public static SecretPlan of(
@@ -71,8 +72,8 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
     }
 
     /**
-     * Keeps the keys {@code INSTANCE.NAME} of running instances. A key without a dot is shared, and stays while any
-     * instance runs.
+     * Returns the entries that running instances may use. A key has the form {@code INSTANCE.NAME}. A key without a dot
+     * is shared, and stays while any instance runs.
      */
     private static Map<String, String> entriesInUse(Map<String, String> current, Set<InstanceNumber> running) {
         Set<String> names = running.stream()

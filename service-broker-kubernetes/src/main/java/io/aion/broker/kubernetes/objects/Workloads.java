@@ -63,11 +63,11 @@ public final class Workloads {
     }
 
     /**
-     * Builds the Job for one run. Kubernetes never retries it, because the service broker decides that from the
+     * Builds the Job for one run. Kubernetes never retries the Job: the service broker decides on a retry, based on the
      * instance's queue.
      *
      * @param run the run number, which is part of the name, so that two service brokers can't both create the same run
-     * @param waiting the number of messages in the instance's queue at the start, if known
+     * @param waiting the number of kanban in the instance's queue at the start, if known
      */
     public static Job job(PodLaunch launch, InstanceId id, int run, OptionalInt waiting, String namespace) {
         return new JobBuilder()
