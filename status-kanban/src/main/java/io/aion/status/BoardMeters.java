@@ -37,7 +37,7 @@ final class BoardMeters implements MeterSource {
         AionMeter.FINISHED.counter(registry, this, self -> self.totals.kanban());
         AionMeter.REPEATED.counter(registry, this, self -> self.totals.repeated());
         AionMeter.REORDERED.counter(registry, this, self -> self.totals.reordered());
-        // A full queue may have dropped messages that can't be counted, so do not report a loss of 0 then.
+        // Report NaN instead of a loss of 0 if a full queue may have dropped messages, because those can't be counted.
         AionMeter.LOST.gauge(
                 registry, () -> totals.lost() == 0 && totals.lossUnknownSince() != null ? Double.NaN : totals.lost());
         AionMeter.DEAD.gauge(registry, () -> orNaN(totals.dead()));

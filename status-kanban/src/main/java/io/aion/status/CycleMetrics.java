@@ -16,8 +16,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Exposes as metrics how often each instance keeps its {@code cycle}, the period within which it must send or handle a
- * kanban.
+ * Exposes as metrics how often each instance meets its {@code cycle}. A cycle is the period within which the instance
+ * must send or handle a kanban.
  */
 final class CycleMetrics implements MeterSource {
 
@@ -42,8 +42,8 @@ final class CycleMetrics implements MeterSource {
     private List<Meter> register(Instance instance) {
         String service = instance.service();
         String number = Integer.toString(instance.number());
-        // The goal is a percentage with up to three decimals. Rounding it first avoids floating-point noise in the
-        // fraction.
+        // The goal is a percentage with up to three decimals, and is reported as a fraction: 99.9 becomes 0.999.
+        // Rounding it first avoids floating-point noise.
         List<Meter> meters = new ArrayList<>(List.of(
                 AionMeter.CYCLE_ON_TIME.gauge(registry, () -> value(instance, CycleMetrics::onTime), service, number),
                 AionMeter.CYCLE_GOAL.gauge(

@@ -24,8 +24,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 class RedisConfiguration {
 
     /**
-     * Exempts static kanban from authentication, because aion-core's gRPC API also lets any caller store and delete
-     * them.
+     * Exempts the static kanban API from authentication. Authentication would not protect it, because aion-core's gRPC
+     * API lets any caller store and delete static kanban.
      */
     @Bean
     OpenPath staticKanbanPath() {

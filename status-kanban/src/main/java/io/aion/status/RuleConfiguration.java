@@ -58,7 +58,7 @@ class RuleConfiguration {
                 board::oldestUnfinished,
                 clock);
         // Rules acknowledge a kanban seconds after processing it, so RabbitMQ overstates their backlog. The live status
-        // therefore asks them how many of their unacknowledged kanban are still unprocessed.
+        // therefore asks the rules how many of their unacknowledged kanban are still unprocessed.
         board.countHeldWith(host::waiting);
         return host;
     }

@@ -33,7 +33,10 @@ public record StatusKanbanProperties(
         @DefaultValue StaticKanban staticKanban,
         @DefaultValue Board board) {
 
-    /** One less than the maximum prefetch, because the gateway fetches one extra kanban to detect a backlog. */
+    /**
+     * The largest {@code window}. It is one less than RabbitMQ's maximum prefetch, because the gateway fetches one
+     * extra kanban to detect a backlog.
+     */
     private static final int MAX_WINDOW = 1_999;
 
     public StatusKanbanProperties {
@@ -81,7 +84,8 @@ public record StatusKanbanProperties(
      * @param windowBytes maximum total size of these kanban; a further kanban waits until it fits. The default holds
      *     four of the largest kanban, or 64 of 250 KB
      * @param patience how long a full window waits for an output before AION assumes that the microservice does not
-     *     answer every kanban. The default is longer than most handlers take, and delays such a microservice only once
+     *     answer every kanban. The default is longer than most handlers take. A microservice that does not answer is
+     *     delayed only once
      * @param handledAfter time after which a kanban without an output counts as handled
      * @param outputs maximum number of outputs that are attributed to one input kanban
      * @param resendWithin how long the gateway recognises an output that a client resends after an error. Clients
@@ -91,8 +95,8 @@ public record StatusKanbanProperties(
      * @param attempts how often a microservice may disconnect while handling the same kanban before that kanban moves
      *     to the dead-letter queue. A value of 1 is treated as 2, so that an ordinary restart causes no dead letter
      * @param remembered number of handled kanban ids that each receiver remembers to detect duplicates. The default
-     *     covers fifteen windows and takes 0.1 MB. With 10,000, as in the RabbitMQ clients, 64 receivers would fill the
-     *     heap
+     *     covers fifteen full windows and takes 0.1 MB. The RabbitMQ clients remember 10,000 ids, but with that value
+     *     64 receivers would fill the heap
      * @param maxInstances maximum number of sending instances. Each has its own RabbitMQ channel, so that a full queue
      *     blocks only its own senders
      * @param sendersKeptFor how long an instance's channel stays open while the instance sends nothing

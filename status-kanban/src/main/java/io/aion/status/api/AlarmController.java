@@ -175,6 +175,7 @@ public final class AlarmController {
                     millis,
                     text("reason", request.reason()));
             String id = sender.send(rule.name(), target.getKey(), command.kanban());
+            // The kanban starts a new flow, so its ID is also the flow's ID.
             board.sentByHand(new Instance(rule.name(), target.getKey()), id, id);
             ids.add(id);
             alarms.add(auditName(target.getValue()));
@@ -197,8 +198,8 @@ public final class AlarmController {
     }
 
     /**
-     * Returns the alarm's name for the audit log. Fields listed in {@code personalData} are omitted, because erasure
-     * does not cover the audit log.
+     * Returns the alarm's name for the audit log. Fields listed in {@code personalData} are omitted, because personal
+     * data can't be erased from the audit log later.
      */
     private String auditName(Map<String, Object> by) {
         Set<String> personal = file.current().microservices().values().stream()
@@ -222,7 +223,8 @@ public final class AlarmController {
     }
 
     /**
-     * Returns the numbers of the affected instances, each with the {@code by} value in the type that the instance uses.
+     * Returns the affected alarms, each as an instance number and a {@code by} map. For a listed alarm, the map is the
+     * instance's own, so that its values have the types that the instance uses.
      */
     private List<Map.Entry<Integer, Map<String, Object>>> targets(Microservice rule, Kind kind, AlarmRequest request) {
         boolean perTag = LimitsFile.namedBy(rule).isPresent();
@@ -269,8 +271,9 @@ public final class AlarmController {
             throw ProblemException.badRequest(
                     "say which machine you mean, or a machine and a tag, as in: \"press-1, heat\"");
         }
-        // The value must match whole names at the start of "machine, tag, level". It may also omit the machine, or name
-        // it by its connector alone.
+        // The value must match whole names at the start of "machine, tag, level". It may also omit the machine, or give
+        // only the machine's connector. For example, "press-1", "press-1, heat" and "heat" all match "press-1, heat,
+        // high".
         return group -> {
             String names = group.values().stream().map(value -> value + ", ").collect(Collectors.joining());
             String machine = group.get(Limits.MACHINE) instanceof Object name ? name + ", " : "";

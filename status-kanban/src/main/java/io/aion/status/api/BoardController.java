@@ -56,8 +56,8 @@ public final class BoardController {
     }
 
     /**
-     * Lists the queues in which kanban wait but none are handled, and the rules that can't evaluate their input. The
-     * service broker polls this and reports it for running instances.
+     * Lists the stuck queues, in which kanban wait but none are handled, and the rules that can't evaluate their input.
+     * The service broker polls this list, and reports the entries of running instances.
      */
     @GetMapping("/stuck")
     public List<StuckQueue> stuck() {

@@ -73,7 +73,10 @@ public final class BoardFactsController {
                 cycle.service(), requireNonNullElse(cycle.onTime(), 0.0), cycle.goal(), cause);
     }
 
-    /** Returns the age of a timestamp in milliseconds. It is never negative, even after the clock was set back. */
+    /**
+     * Returns the milliseconds between a timestamp and the snapshot, or 0 for null. The result is never negative, even
+     * after the clock was set back.
+     */
     private static Long age(@Nullable String time, BoardState state) {
         return time == null ? 0 : Math.abs(Instant.parse(time).until(Instant.parse(state.at()), ChronoUnit.MILLIS));
     }

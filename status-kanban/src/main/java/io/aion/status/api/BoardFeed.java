@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Serializes the board (the live status of all instances) to JSON once for all subscribers. It also limits their number
- * and ends their subscriptions on shutdown.
+ * Serializes the board (the live status of all instances) to JSON once for all subscribers. It also limits the number
+ * of subscribers, and ends their subscriptions on shutdown.
  */
 public final class BoardFeed implements AutoCloseable {
 

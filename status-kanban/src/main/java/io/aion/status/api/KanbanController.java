@@ -60,8 +60,8 @@ public final class KanbanController {
     }
 
     /**
-     * Returns the metadata to record in the audit log. Personal data can't be erased from that log later. So metadata
-     * is recorded only for a microservice that talks to a machine and declares no personal data.
+     * Returns the metadata to record in the audit log. Personal data can't be erased from that log later. Metadata is
+     * therefore recorded only for a microservice that talks to a machine and declares no personal data.
      */
     private String auditedValues(String name, Kanban kanban) {
         return file.current()

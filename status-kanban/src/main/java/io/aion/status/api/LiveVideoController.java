@@ -21,8 +21,10 @@ public final class LiveVideoController {
     }
 
     /**
-     * Returns the newest frame in the format of {@link LiveFrames#next}. Responds with 204 if no frame other than
-     * {@code seen} arrives within a second.
+     * Returns the newest frame in the format of {@link LiveFrames#next}. Responds with 204 if no new frame arrives
+     * within a second.
+     *
+     * @param seen the ID of the frame that the caller already has, or empty
      */
     @GetMapping("/api/board/frame")
     @Answers(as = "application/octet-stream")

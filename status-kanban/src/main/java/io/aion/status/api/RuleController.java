@@ -34,8 +34,8 @@ public final class RuleController {
     }
 
     /**
-     * Returns the revision of services.yml by which the rules route their output. The service broker waits for it when
-     * it moves an edge.
+     * Returns the revision of services.yml by which the rules route their output. When a route changes, the service
+     * broker waits until the rules use the new revision.
      */
     @GetMapping(RulesRevision.PATH)
     public RulesRevision revision() {

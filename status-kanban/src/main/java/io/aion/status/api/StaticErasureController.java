@@ -26,7 +26,8 @@ public final class StaticErasureController {
     /** The maximum number of kanban that one call erases. The next call continues with the rest. */
     private static final int MAX_ERASED = 1_000;
     /**
-     * Matches an instance's data directory, which is the only indication of which microservice owns a static kanban.
+     * Matches an instance's data directory, {@code Data/SERVICE_NUMBER}. That path is the only indication of which
+     * microservice owns a static kanban.
      */
     private static final Pattern OWNER = Pattern.compile("(?:^|/)Data/([^/]+)_[0-9]+(?:/|$)");
 
@@ -49,7 +50,8 @@ public final class StaticErasureController {
             List<StaticEntry> entries = store.read(topic, StaticStore.BEGINNING, PAGE_SIZE);
             while (!entries.isEmpty()) {
                 for (StaticEntry entry : entries) {
-                    // A dry run counts all matches, but lists only the files of those that one call would erase.
+                    // A dry run counts all matches, but lists only the files of the kanban that one call would erase. A
+                    // real run counts only the kanban that it has deleted.
                     if ((wanted.dryRun() || found < MAX_ERASED) && matches(matcher, entry)) {
                         found += wanted.dryRun() || store.delete(topic, entry.id()) ? 1 : 0;
                         if (found <= MAX_ERASED) {

@@ -94,9 +94,9 @@ public final class TagController {
     }
 
     /**
-     * Returns the milliseconds for which a source with {@code onlyChanges} may be silent, or 0 for any other. With a
-     * deadband, it sends a full reading every {@code fullEvery} seconds, and twice that time is allowed. Without one,
-     * it is silent until a value changes.
+     * Returns how long a source with {@code onlyChanges} may be silent, in milliseconds, or 0 for any other source.
+     * With a deadband, the source sends a full reading every {@code fullEvery} seconds, and twice that time is allowed.
+     * Without a deadband, it is silent until a value changes, so {@link #MAX_HOLD} is allowed.
      */
     private static long hold(Microservice source) {
         if (!source.setting("onlyChanges").equals("true")) {

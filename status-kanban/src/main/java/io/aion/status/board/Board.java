@@ -58,6 +58,7 @@ public final class Board {
     private final Map<Instance, InstanceLine> lines = new HashMap<>();
     private final Map<Instance, QueueHealth> queues = new HashMap<>();
     private final SentKanban sent;
+    /** The send time of the last kanban on each edge, to detect reordering. */
     private final BoundedMap<Edge, Long> lastOnEdge = new BoundedMap<>(MAX_EDGES);
     private final BoundedMap<Edge, List<Destination>> targetsOfEdge = new BoundedMap<>(MAX_EDGES);
     private final Hops hops = new Hops(MAX_HOPS);
@@ -75,8 +76,8 @@ public final class Board {
 
     private Set<Instance> queued = Set.of();
     /**
-     * The rules, and the microservices with a next service. For these, a kanban that is handled without output does not
-     * count as sent.
+     * The rules, and the microservices with a next service. When one of them handles a kanban without sending an
+     * output, that does not count as an output.
      */
     private Set<String> forwarders = Set.of();
 
@@ -98,8 +99,8 @@ public final class Board {
     }
 
     /**
-     * Applies a changed {@code services.yml}. RabbitMQ may use older routes during the grace period, so until then a
-     * kanban is expected only at targets that the old and new routes share.
+     * Applies a changed {@code services.yml}. RabbitMQ may still use the old routes during the grace period. In that
+     * period, a kanban is expected only at targets that the old and new routes share.
      */
     public void updateRoutes(ServicesFile file, long now) {
         InstanceRoutes before = routes;
@@ -108,8 +109,8 @@ public final class Board {
         if (!known.isEmpty()) {
             formerRoutes.add(before);
         }
-        // Stop expecting kanban at the target of a removed edge. The service broker may have applied the file already,
-        // and sends the kanban that it held back along the new edges.
+        // Stop expecting kanban at the target of a removed edge. The service broker holds kanban back while it changes
+        // routes, and then sends them along the new edges.
         Set<InstanceRoutes.Edge> edges = Set.copyOf(routes.edges());
         before.edges().stream().filter(edge -> !edges.contains(edge)).forEach(edge -> expected.forget(edge.target()));
         targetsOfEdge.clear();
@@ -210,7 +211,10 @@ public final class Board {
         cycles.unanswered(instance, id);
     }
 
-    /** Records a kanban that an operator sent to this instance. The log does not contain the instance number. */
+    /**
+     * Records a kanban that an operator sent to this instance. The caller must report it, because the log does not
+     * contain the instance number.
+     */
     public void sentByHand(Instance instance, String id, String flow) {
         queue(instance).ifPresent(queue -> queue.sent(id, flow));
     }
@@ -221,9 +225,10 @@ public final class Board {
     }
 
     /**
-     * Records that an operator resent a parked kanban. Its hop restarts, which excludes the time it was parked.
+     * Records that an operator resent a parked kanban. Its hop is measured from now on, to exclude the time for which
+     * it was parked.
      *
-     * @param instance the instance that gave the kanban up and now receives it; unnamed for an unrouted kanban
+     * @param instance the instance that dead-lettered the kanban and now receives it; unnamed for an unrouted kanban
      */
     public void sentAgain(Instance instance, String id, String flow, long at) {
         if (sent.find(id) != null) {
@@ -263,7 +268,8 @@ public final class Board {
     /** Records new queue depths from RabbitMQ. */
     public void updateDepths(Depths messages, long now) {
         Depths newest = messages.withBatches(queues, now);
-        // Restart the grace period, because no route change is applied while RabbitMQ is unreachable.
+        // If RabbitMQ was unreachable until now, restart the grace period: no route change can have been applied during
+        // the outage.
         routesChangedAt = depths == null ? now : routesChangedAt;
         taken.update(newest);
         depths = newest;
@@ -404,8 +410,8 @@ public final class Board {
     }
 
     /**
-     * Returns an instance's row, creating it if necessary. Returns null if there are too many rows for unknown
-     * instances.
+     * Returns an instance's row, creating it if necessary. Returns null if there are too many rows for instances that
+     * are not in {@code services.yml}.
      */
     private @Nullable InstanceLine line(Instance instance) {
         InstanceLine line = lines.get(instance);

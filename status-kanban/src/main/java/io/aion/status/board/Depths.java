@@ -12,13 +12,14 @@ import java.util.function.BiFunction;
  *
  * @param waiting the depth of each instance's queue, including unacknowledged kanban; an instance without an entry has
  *     no queue
- * @param counted the management API's counts, all taken at the same time. In contrast, {@code waiting} may add a newer
- *     count of ready kanban to the older count of unacknowledged ones, and so miss the kanban delivered in between
+ * @param counted the management API's counts, all taken at the same time. In contrast, {@code waiting} may be the sum
+ *     of a newer count of ready kanban and an older count of unacknowledged ones. It then misses the kanban that were
+ *     delivered between the two counts
  * @param dead the depth of the dead-letter queue
  * @param unrouted the number of kanban that had no next service
  * @param namedRates the messages per second that each instance consumes from a queue named in its {@code env}
- * @param lossUnknownSince when the first queue named in an {@code env} became full, among those that were full in the
- *     last day. RabbitMQ may have dropped uncounted messages since then
+ * @param lossUnknownSince the earliest time at which a queue named in an {@code env} became full. Only queues that were
+ *     full in the last day are considered. RabbitMQ may have dropped messages since then, which can't be counted
  */
 public record Depths(
         Map<Instance, Long> waiting,

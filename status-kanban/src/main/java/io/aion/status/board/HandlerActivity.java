@@ -15,8 +15,10 @@ final class HandlerActivity {
 
     private static final int SAMPLES = 32;
 
+    /** A ring buffer of the most recent handler durations. */
     private final long[] durations = new long[SAMPLES];
     private int next;
+    /** Whether the instance reports its handler durations. If not, they are estimated from the queue counts. */
     private boolean reportsTimes;
     private boolean active;
     private long waiting;
@@ -38,8 +40,8 @@ final class HandlerActivity {
     /**
      * Records a new count of the instance's queue.
      *
-     * @param newDequeued the number of kanban that have left the queue so far, which is the only sign of activity of a
-     *     program that writes no log entries
+     * @param newDequeued the number of kanban that have left the queue so far. For a program that writes no log
+     *     entries, this is the only sign of activity
      */
     void recordCount(long newWaiting, long newDequeued, long now) {
         boolean acknowledged = newDequeued != dequeued || newWaiting < waiting;
@@ -55,7 +57,10 @@ final class HandlerActivity {
         idle = now - idleSince;
     }
 
-    /** Restarts the idle time after a gap in the counts, because no kanban can be handled while RabbitMQ is down. */
+    /**
+     * Makes the idle time restart at the next count. Called after a gap in the counts, because no kanban can be handled
+     * while RabbitMQ is down.
+     */
     void interrupted() {
         waiting = 0;
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Hops {
 
+    /** A ring buffer of the hop times. */
     private final long[] micros;
     private long added;
 
@@ -32,6 +33,7 @@ final class Hops {
             onlyStarts = false;
             added = 0;
         }
+        // Ignore startup hops once a regular hop has been recorded.
         if (onlyStarts == start) {
             micros[(int) (added++ % micros.length)] = hop;
         }
@@ -52,6 +54,7 @@ final class Hops {
         Arrays.sort(sorted);
         List<@Nullable Double> millis = new ArrayList<>(quantiles.length);
         for (double q : quantiles) {
+            // The nearest-rank method.
             millis.add(size == 0 ? null : sorted[Math.clamp((int) Math.ceil(q * size) - 1, 0, size - 1)] / 1000.0);
         }
         return millis;

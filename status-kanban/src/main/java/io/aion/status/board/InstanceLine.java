@@ -16,11 +16,12 @@ final class InstanceLine {
 
     private static final int HOPS = 512;
     /**
-     * The number of recent input IDs (parents) that are kept, so that an input with several outputs is counted once.
-     * Few are needed, because those outputs arrive close together.
+     * The number of recent input IDs that are kept, so that an input with several outputs is counted once. Few IDs are
+     * needed, because the outputs of one input arrive close together.
      */
     private static final int PARENTS = 64;
 
+    /** A queue of up to this depth is never reported as growing. */
     private static final int SHORT_QUEUE = 10;
 
     private final BoundedMap<String, Boolean> parents = new BoundedMap<>(PARENTS);
@@ -36,6 +37,7 @@ final class InstanceLine {
     private String lastInFlow = "";
     private @Nullable FinishedKanban lastOut;
     private @Nullable ProgressReport progress;
+    /** When the last kanban without a send time was read from the log. */
     private long undatedAt;
 
     /** Records that the instance received a kanban. Returns {@code false} if it has already been counted. */
@@ -94,7 +96,7 @@ final class InstanceLine {
         return sent < firstInAt;
     }
 
-    /** Records a hop. {@code start} is whether it probably includes the wait for the instance to start. */
+    /** Records a hop. {@code start} says whether the hop probably includes the wait for the instance to start. */
     void recordHop(long micros, boolean start) {
         hops.add(micros, start);
     }
@@ -111,8 +113,8 @@ final class InstanceLine {
         Double namedRate = taken.namedRate(instance);
         long handled = namedRate == null ? in : Math.max(in, taken.count(instance));
         double rate = Math.max(inRate.perSecond(now), namedRate == null ? 0 : namedRate);
-        // Kanban that are being handled count as waiting, so a short queue fluctuates. Report growth only above two
-        // seconds of work.
+        // Kanban that are being handled count as waiting, so a short queue fluctuates. Report growth only if the queue
+        // holds more than two seconds of work.
         boolean isLong = waiting == null || waiting > Math.max(SHORT_QUEUE, 2 * rate);
         OptionalLong growing =
                 growth.filter(_ -> isLong).map(QueueGrowth::since).orElseGet(OptionalLong::empty);

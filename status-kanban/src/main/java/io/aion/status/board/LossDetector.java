@@ -12,24 +12,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects lost kanban by reading the log of all outputs. Each output is expected at the targets that
- * {@code services.yml} routes it to. It has arrived once an output of the target names it as a parent, or the gRPC
- * gateway reports it as handled. It is overdue if it has not arrived within the grace period after it was sent.
- * RabbitMQ's counts, or depths, are the numbers of kanban in its queues. Times are in epoch microseconds.
+ * {@code services.yml} routes it to. It has arrived once an output of the target names it as its input (its parent), or
+ * the gRPC gateway reports it as handled. It is overdue if it has not arrived within the grace period after it was
+ * sent. A queue's depth is RabbitMQ's count of the kanban in it. Times are in epoch microseconds.
  *
  * <p>The number of lost kanban is the sum, over all instances, of the overdue kanban minus the queue depth. Kanban
  * dead-lettered since RabbitMQ's first count are subtracted, and the result is never negative. These rules prevent
  * false positives:
  *
  * <ul>
- * <li>Kanban sent before the first count are not expected. They may have been dead-lettered, or handled without a log
- * entry.
- * <li>The number is frozen while RabbitMQ's counts are unavailable, and for the grace period afterwards, so that the
- * log can catch up.
- * <li>Kanban are expected only at instances that have named a parent before and whose queue RabbitMQ has counted.
- * <li>An instance is skipped while overdue kanban keep arriving, because during a backlog the log and the counts are
- * out of step.
- * <li>Beyond the limit per instance, the oldest expected kanban are forgotten. The queue delivers them next, so a long
- * queue causes no false loss.
+ *   <li>Kanban sent before the first count are not expected. They may have been dead-lettered, or handled without a log
+ *     entry.
+ *   <li>The number is frozen while RabbitMQ's counts are unavailable, and for the grace period afterwards, so that the
+ *     log can catch up.
+ *   <li>Kanban are expected only at instances that have named a parent before and whose queue RabbitMQ has counted.
+ *   <li>An instance is skipped while overdue kanban keep arriving, because during a backlog the log and the counts are
+ *     out of step.
+ *   <li>Beyond the limit per instance, the oldest expected kanban are forgotten. The queue depth still includes them,
+ *     so a long queue causes no false loss.
  * </ul>
  */
 final class LossDetector {
@@ -40,13 +40,16 @@ final class LossDetector {
     private final long graceMicros;
     /** For each instance, the send times of the expected kanban by ID, in epoch microseconds. */
     private final Map<Instance, BoundedMap<String, Long>> pending = new HashMap<>();
-    /** The instances at which an arrival has been seen. At any other, every kanban would look lost. */
+    /**
+     * The instances at which an arrival has been seen. Other instances may not report arrivals, so every kanban would
+     * look lost there.
+     */
     private final Set<Instance> reporting = new HashSet<>();
     /** When an overdue kanban last arrived at each instance. */
     private final Map<Instance, Long> catchingUp = new HashMap<>();
     /**
-     * Kanban that were handled before their own log entry was read. The copies for the queue and the log race each
-     * other, and batched entries arrive late.
+     * The kanban that arrived before their own log entry was read. This happens because the copy for the queue and the
+     * copy for the log race each other, and because batched log entries are written late.
      */
     private final BoundedMap<Arrival, Boolean> early = new BoundedMap<>(MAX_EARLY);
 
@@ -58,7 +61,7 @@ final class LossDetector {
 
     private long firstCountAt;
     private long countedSince;
-    /** The dead-lettered kanban that account for missing ones. */
+    /** The number of dead-lettered kanban that are subtracted from the missing ones. */
     private long dead;
 
     private long lost;
@@ -72,8 +75,10 @@ final class LossDetector {
         this.graceMicros = graceMicros;
     }
 
+    /** Expects a kanban at the target, unless it has arrived already. */
     void expect(Instance target, String id, long sent, long now) {
-        // The send time is ignored if the clock has been set back since the first count.
+        // Skip a kanban that was sent before the first count. If the clock has been set back since that count, the send
+        // time can't be compared, and the kanban is not skipped.
         if (depths == null || !reporting.contains(target) || (sent < firstCountAt && now >= firstCountAt)) {
             return;
         }
@@ -124,7 +129,8 @@ final class LossDetector {
             firstCountAt = now;
         } else {
             if (isSettled(now)) {
-                // An operator may have resent dead kanban. Those that are no longer expected must not mask real losses.
+                // An operator may have resent dead-lettered kanban. Limit their count to the kanban that are still
+                // expected, or the surplus would hide real losses.
                 dead = Math.min(
                         dead,
                         pending.values().stream().mapToLong(BoundedMap::size).sum());
@@ -143,6 +149,7 @@ final class LossDetector {
         counted = false;
     }
 
+    /** Updates and returns the number of lost kanban. The number is frozen until the log has caught up. */
     long lost(long now) {
         if (depths != null && isSettled(now)) {
             catchingUp.values().removeIf(at -> Math.abs(now - at) > graceMicros);
@@ -169,7 +176,7 @@ final class LossDetector {
         return lost;
     }
 
-    /** Returns the time since which a full queue may have dropped messages that can't be counted, or null. */
+    /** Returns the time since which a full queue may have dropped messages, or null. Such messages can't be counted. */
     @Nullable
     String unknownSince() {
         return depths == null

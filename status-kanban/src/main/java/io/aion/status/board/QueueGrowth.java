@@ -12,8 +12,8 @@ final class QueueGrowth {
 
     private static final long SECOND = 1_000_000;
     /**
-     * The depth is compared with the depths one, two and three steps ago, so that a burst shorter than a minute is
-     * ignored.
+     * The length of one step. A queue counts as growing only if its depth rose in three consecutive steps, so a burst
+     * shorter than a minute is ignored.
      */
     private static final long STEP = 20 * SECOND;
 

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Tracks whether one instance's input queue is growing or stuck. It combines RabbitMQ's message counts with the kanban
- * that were seen to be sent to the queue and not yet finished. An instance may also report an outage: the reason why it
- * waits for something else, such as its database. Times are in microseconds.
+ * Tracks whether one instance's input queue is growing or stuck. It combines RabbitMQ's message counts with its own
+ * list of unfinished kanban. An instance may also report an outage, which means that it waits for a remote system, such
+ * as its database. Times are in microseconds.
  */
 final class QueueHealth {
 
@@ -31,8 +31,8 @@ final class QueueHealth {
     private Depths.Count count = new Depths.Count(0, 0, 0);
     private long countedAt;
     /**
-     * The number of kanban that had been sent at the time {@link #markedAt}. After {@link #COUNT_LAG}, RabbitMQ's
-     * counts include them all.
+     * The number of kanban that had been sent by the time {@link #markedAt}. RabbitMQ's counts include them all once
+     * {@link #COUNT_LAG} has passed.
      */
     private long sentAtMark;
 
@@ -71,7 +71,6 @@ final class QueueHealth {
             growth = new QueueGrowth();
             activity.interrupted();
         }
-        // left() is the running total of kanban that have left the queue.
         if (newest.left() > count.left()) {
             unfinished.acknowledged();
         }
@@ -100,8 +99,9 @@ final class QueueHealth {
             return Optional.empty();
         }
         Optional<UnfinishedKanban.Sent> oldest = unfinished.oldest(count.waiting());
-        // A camera's outage text says that "a later service" is too slow. Find that service's name. A camera with N
-        // readers has 2N frames in flight, so a reader with more than N in its queue is slow.
+        // A camera reports as an outage that "a later service" is too slow. Find that service, to put its name into the
+        // text. A camera with N readers has 2N frames in flight, so a reader with more than N frames in its queue is
+        // slow.
         var readers = routes.targets(instance.service(), "", instance.number());
         String slow = readers.stream()
                 .filter(next -> queues.get(new Instance(next.service(), next.number())) instanceof QueueHealth queue

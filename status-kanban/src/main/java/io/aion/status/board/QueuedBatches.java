@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Corrects the length of one queue for batches. A sender may pack several kanban into one message, a batch, which
+ * Corrects the depth of one queue for batches. A sender may pack several kanban into one message, a batch, which
  * RabbitMQ counts only once. This class remembers the size of each batch until the receiver has handled it. Times are
  * in microseconds.
  */
@@ -41,8 +41,9 @@ final class QueuedBatches {
      * @param messages RabbitMQ's count, which may be up to {@link QueueHealth#COUNT_LAG} old
      */
     long uncounted(long messages, long now) {
-        // If more batches are remembered than RabbitMQ counts, the extra ones may just be too new for its count. If
-        // they are not that new, the oldest batches have left the queue without being reported as handled.
+        // More batches may be remembered than RabbitMQ counts. The surplus ones may be too new for its count. If they
+        // are older than that, the oldest batches must have left the queue without being reported as handled. Forget
+        // those.
         while (batches.stream()
                 .skip(messages)
                 .limit(1)

@@ -10,6 +10,7 @@ final class Rate {
     private static final int SLOTS = 8;
     private static final int MAX_AHEAD_SECONDS = 60;
 
+    // A ring buffer with one slot per second: the slot's epoch second, and its number of kanban.
     private final long[] second = new long[SLOTS];
     private final int[] count = new int[SLOTS];
 
@@ -24,7 +25,8 @@ final class Rate {
         }
         long at = micros / 1_000_000;
         int slot = (int) Math.floorMod(at, (long) SLOTS);
-        // A slot far in the future dates from before the clock was set back.
+        // Reuse the slot if it holds an earlier second, or a second far in the future, which means that the clock was
+        // set back.
         if (second[slot] < at || second[slot] > at + MAX_AHEAD_SECONDS) {
             second[slot] = at;
             count[slot] = 0;

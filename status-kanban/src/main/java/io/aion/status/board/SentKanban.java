@@ -17,7 +17,7 @@ final class SentKanban {
      */
     record Sent(long at, @Nullable String flow) {}
 
-    // Kanban are numbered from 1. These arrays are ring buffers indexed by that number.
+    // Kanban get sequence numbers from 1. These arrays are ring buffers indexed by that number.
     private final long[] hashes;
     private final long[] times;
     private final String[] flows = new String[FLOWS];
@@ -50,6 +50,7 @@ final class SentKanban {
         buckets[index(hash)] = newest;
     }
 
+    /** Returns the newest entry with this ID, or null if there is none or it has been evicted. */
     @Nullable
     Sent find(String id) {
         long hash = hash(id);

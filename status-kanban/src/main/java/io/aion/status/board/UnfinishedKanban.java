@@ -16,7 +16,7 @@ final class UnfinishedKanban {
      */
     record Sent(String id, String flow, long position) {}
 
-    /** The maximum number of tracked kanban. For a longer queue, the live status can't always identify the oldest. */
+    /** The maximum number of tracked kanban. In a longer queue, the oldest kanban may be unknown. */
     private static final int MAX_TRACKED = 1_000;
 
     private final LinkedHashMap<String, Sent> unfinished = new LinkedHashMap<>();
@@ -42,8 +42,8 @@ final class UnfinishedKanban {
     }
 
     /**
-     * Records that kanban have left the queue. If the program has never reported which input it finished (an output's
-     * parent), they can't be identified, so all are forgotten.
+     * Records that kanban have left the queue. Each output normally names the input that it finishes, its parent. If
+     * the program has never named a parent, the kanban that left can't be identified, so all are forgotten.
      */
     void acknowledged() {
         if (!reportsParents) {

@@ -23,8 +23,8 @@ final class UnloggedCounter {
         /** Kanban that have been handled but not logged yet, with the time of handling. */
         final BoundedMap<String, Long> early = new BoundedMap<>(limit);
         /**
-         * False while the microservice may be handling untracked kanban, which were logged before tracking began or did
-         * not fit into {@code awaited}. They must not count as missing.
+         * False while the microservice may be handling untracked kanban. Those were logged before tracking began, or
+         * did not fit into {@code awaited}, and must not count as missing.
          */
         boolean complete;
     }
