@@ -45,7 +45,10 @@ export async function fetchCoverage(withWorkers: boolean) {
   return responses.flatMap(({ device, status, body }) => (status === 200 ? body.map((rule) => ({ ...rule, device })) : []));
 }
 
-/** Sends an operator's action on an alarm. `seen` acknowledges it, and `shelve` suppresses it for `shelving.duration`. */
+/**
+ * Sends an operator's action on an alarm. `seen` acknowledges it, and `shelve` suppresses it for `shelving.duration`. AION identifies the
+ * alarm by its rule (`service`, `number`), its subject (`by`) and its start (`since`).
+ */
 export const actOnAlarm = (action: "seen" | "shelve" | "unshelve" | "forget", { device, service, number, by, since }: ListedAlarm, shelving?: { duration: string; reason: string }) =>
   sendChange(deviceUrl(`api/board/alarms/${action}`, device), "POST", JSON.stringify({ service, number, by, since, user: getCurrentUser()?.name ?? "", ...shelving }));
 

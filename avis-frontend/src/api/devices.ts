@@ -13,7 +13,7 @@ export type Traffic = View<Api.TransferListOneDevice, "device" | "why" | "queued
   transfers: Transfer[];
 }>;
 
-/** A device that has joined. */
+/** A device that has joined (paired with) this one. `seen` is the time of the last contact. */
 export type TrustedDevice = Pick<Api.TrustTrusted, "name" | "allowed" | "connected" | "seen">;
 
 /** A device that services.yml lists. */

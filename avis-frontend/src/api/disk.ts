@@ -15,6 +15,7 @@ export type SweepPlan = View<Api.SweepPlan, "faults" | "troubles" | "note", {
   files: PlanLine[];
 }>;
 
+/** The result of a sweep, which is one run of the deletion rules. */
 export type SweepResult = Pick<Api.Swept, "at" | "cause" | "files" | "bytes" | "failed" | "troubles">;
 
 /** A long timeout, because scanning a million files takes minutes. */

@@ -1,5 +1,5 @@
 const STORAGE_KEY = "aion.drafts";
-/** The key under which the drafts' owner is stored with them. No page has this name. */
+/** The entry of `drafts` that holds the name of the user who wrote them. No page has this name. */
 const OWNER_KEY = "signed in as";
 
 /** Unsaved input by page, which survives navigation to other pages. */

@@ -24,7 +24,7 @@ export type Service = View<Api.ServiceView, "name" | "nextService", {
   readyMade?: string | null;
 }>;
 
-/** One instance's live counters. */
+/** One instance's live counters. `in` counts input kanban, and `out` output kanban. */
 export type BoardLine = View<Api.BoardStateLine, "service" | "number" | "in" | "out" | "inRate" | "outRate" | "hopP50Ms" | "waiting" | "growth" | "growingSince" | "unreported", {
   lastIn: { id: string; flow: string; at: string } | null;
   lastOut: { id: string; flow: string; key: string; toDevice: string; at: string } | null;

@@ -2,7 +2,7 @@ import { toPlainText } from "../model/safeText";
 import * as api from "./calls";
 import type { LogLine } from "./records";
 
-/** An export stops fetching pages at this many results, because the browser holds them all in memory. */
+/** An export stops fetching pages at either limit, because the browser holds all results in memory. */
 const MAX_ROWS = 100_000;
 const MAX_CHARACTERS = 50_000_000;
 /** The query parameter for the largest page that AION returns. */

@@ -13,7 +13,7 @@ const SESSION_PATH = "api/session";
 /** The storage key for the URL to return to after an OpenID Connect sign-in. */
 const RETURN_KEY = "aion.back";
 
-/** `in` means that the user may make changes, and `refused` that a sign-in or the token was rejected. */
+/** `in` means that the user may make changes, `none` that the user may not, and `refused` that a sign-in or the token was rejected. */
 export type SignInState = "none" | "in" | "refused";
 
 /** The current user, as AION reports it. `here` is true for a local user. */

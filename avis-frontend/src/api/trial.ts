@@ -1,7 +1,7 @@
 import type { UntriedReason } from "../model/kinds";
 import { sendChange } from "./calls";
 
-/** Outputs of a dry run that differ in the same way. `Findings` in aionctl documents the fields in this file. */
+/** Outputs of a dry run (a "trial") that differ in the same way. `Findings` in aionctl documents the fields in this file. */
 export interface TrialDifference {
   type: "NEW" | "MISSING" | "KEY" | "FIELD" | "GIVEN_UP" | "OTHER";
   subject: string;
@@ -20,6 +20,10 @@ export interface TrialPeriod {
   added: number;
 }
 
+/**
+ * The result for one service. `finished` counts its logged outputs, and `wouldFinish` its outputs with the change. `givenUp` lists the
+ * kanban that it would dead-letter.
+ */
 export interface TriedService {
   name: string;
   finished: number;

@@ -58,6 +58,7 @@ function subscribe(options: StreamOptions): () => void {
     if (enabled === isStreaming) return;
     isStreaming = enabled;
     stop();
+    // Tell the other windows to stop streaming.
     if (enabled) channel.postMessage("taken");
     stop = enabled ? openStream(options) : poll(options.fetchOnce, options.onDisconnect);
   };
@@ -122,6 +123,7 @@ function openStream({ url, eventName, onData, idleTimeoutMs, fetchOnce, fetchesO
   };
 }
 
+/** The timeout for connecting, for fetching the board, and for the time between two boards. */
 const TIMEOUT_MS = 8_000;
 
 async function fetchBoard(): Promise<string> {

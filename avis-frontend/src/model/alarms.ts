@@ -49,6 +49,7 @@ const REORDER_DELAY_MS = 3_000;
  */
 export const acknowledgingSince = (alarms: readonly ShowAlarm[], now: number) =>
   alarms
+    // Ignore acknowledgements that lie far in the future. Then walk back from the newest one until there is a pause.
     .flatMap(({ seen }) => (seen && seen.at < now + REORDER_DELAY_MS ? seen.at : []))
     .sort((a, b) => b - a)
     .reduce((since, at) => (Math.min(since, now) - at < REORDER_DELAY_MS ? at : since), Infinity);
@@ -59,6 +60,7 @@ export const acknowledgingSince = (alarms: readonly ShowAlarm[], now: number) =>
  */
 export function urgencyOf(alarm: ShowAlarm, frozenSince = Infinity) {
   const isAcknowledged = alarm.seen !== undefined && alarm.seen.at < frozenSince;
+  // Each criterion outweighs all later ones. A lower key is more urgent.
   return (2 * Number(!isActive(alarm)) + Number(isAcknowledged)) * PRIORITIES.length + PRIORITIES.indexOf(alarm.priority);
 }
 

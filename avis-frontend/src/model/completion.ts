@@ -57,7 +57,8 @@ function parseLine(line: string): ParsedLine | null {
 function contextAt(lines: readonly string[], lineIndex: number, dashColumn: number, column: number): { path: KeyPath; siblingKeys: Set<string> } {
   const path: KeyPath = [];
   const siblingKeys = new Set<string>();
-  // Walk upwards through the parents. `level` is the column whose parent is wanted, and `inListItem` is whether a list's dash is there.
+  // Walk upwards through the parents. `level` is the column of the current entry, whose parent the loop looks for. `inListItem` is whether
+  // that entry starts with a list's dash.
   let level = column;
   let inListItem = dashColumn >= 0;
   if (inListItem) {

@@ -23,6 +23,7 @@ export const extremesOf = ({ points }: Curve) =>
 export function rangeOf(curve: Curve, ...limits: number[]): [number, number] {
   const { min, max } = extremesOf(curve) ?? { min: 0, max: 0 };
   const [low, high] = [Math.min(min, ...limits), Math.max(max, ...limits)];
+  // For a constant value, use a tenth of it as the spread, or 1 if it is 0.
   const spread = high - low || Math.abs(high) / 10 || 1;
   const unit = 10 ** Math.floor(Math.log10(spread / 2));
   // Leave space below the line for the labels of gaps, but keep the axis non-negative for non-negative data.

@@ -84,6 +84,7 @@ function deviceHeadline(facts: DeviceFacts, words: Words): Headline {
     const healthyCount = facts.services.filter(({ name }) => !similarAlerts.some(({ subject }) => subject === name)).length;
     // Say that the other services are well only if there is nothing else to report, and their health is known.
     if (detail || healthyCount === 0 || worst.code === "unknown") return { ...first, detail };
+    // With more than 25 services, also say how many are well.
     return { ...first, detail: healthyCount === facts.services.length ? words.servicesHealthy : facts.services.length > 25 ? words.othersHealthy(healthyCount) : words.restHealthy };
   }
   if (facts.services.length === 0) return headline("rest", words.nothingRuns, words.startHint);
@@ -98,6 +99,7 @@ const HOUR_MS = 3_600_000;
 
 /** Describes a health alert in the user's language. `similarAlerts` holds all alerts that the sentence summarizes. */
 function describeAlert({ code, subject, text, reason, figures }: DeviceTrouble, similarAlerts: readonly DeviceTrouble[], facts: DeviceFacts, words: Words): Headline {
+  // `affected` of the service's `instances` have the problem. Each kind of alert sends only some of these figures.
   const { affected = 1, instances = 1, onTime = 0, goal = 0, percent, hours } = figures ?? {};
   const services = facts.services.filter(({ name }) => similarAlerts.some((alert) => alert.subject === name));
   const queueLength = services.reduce((sum, { waiting }) => sum + waiting, 0);
@@ -113,6 +115,7 @@ function describeAlert({ code, subject, text, reason, figures }: DeviceTrouble, 
     case "read-only":
       return headline("bad", fallback, words.seeWhatToDo, "health");
     case "blocked":
+      // Remove the reason's prefix, up to the first colon.
       return headline("bad", words.brokerBlocked, toSentence(reason.replace(/^[^:]*: /, "")));
     case "full":
       return headline("bad", fallback, toSentence(escapeHidden(reason)), "health");

@@ -19,6 +19,7 @@ export function fitColumns(width: number, count: number, hasEdges = true): Colum
   const clamp = (value: number, min: number, max: number) => Math.floor(Math.min(max, Math.max(min, value)));
   if (!hasEdges) return { box: MAX_BOX_WIDTH_PX, gap: 28 };
   const box = clamp((innerWidth - (count - 1) * 104) / count, MIN_BOX_WIDTH_PX, MAX_BOX_WIDTH_PX);
+  // The gap stays between 60 and 192 pixels.
   return { box, gap: count === 1 ? 0 : clamp((innerWidth - count * box) / (count - 1), 60, 192) };
 }
 

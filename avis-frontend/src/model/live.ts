@@ -46,6 +46,7 @@ export function liveOf(graph: Graph, services: readonly Service[], board: Board,
   const at = Date.parse(board.at);
   const counts = countsOf(board);
   const { uncountedSince } = board.totals;
+  // Null while the queue lengths are known. If AION gives no start time for the outage, it starts now.
   const countsMissingSince = hasQueueCounts(board) ? null : uncountedSince ? Date.parse(uncountedSince) : at;
   const countsExpired = countsMissingSince !== null && at - countsMissingSince >= MAX_UNCOUNTED_MS;
   // While RabbitMQ's queue lengths are only briefly unavailable, keep showing the previous ones.

@@ -61,6 +61,7 @@ export function previewLines(context: LogPick["context"]): LogPick["context"] {
   const pickedLine = context.find((line) => line.marked) ?? context.at(-1);
   const relatedLines = context.filter(({ time }) => Math.abs(Date.parse(time) - Date.parse(pickedLine?.time ?? "")) <= RELATED_WINDOW_MS);
   const startIndex = relatedLines.findIndex((line) => line === pickedLine) - 1;
+  // Start one line before the picked line, or earlier if fewer than three lines would remain.
   return relatedLines.slice(Math.max(0, Math.min(startIndex, relatedLines.length - 3))).slice(0, 3);
 }
 

@@ -1,9 +1,9 @@
 import type { RuleFault } from "../api/records";
 
-/** Edited rules, and the stored text on which they are based. */
+/** Edited rules for picking important log lines. */
 export interface RulesDraft {
   text: string;
-  /** The stored text on which the draft is based. */
+  /** The stored text from which the editing started. */
   known: string;
 }
 

@@ -20,6 +20,7 @@ export interface LineSegment {
 
 /** The number of characters of a line to show until the user expands it. */
 const MAX_LENGTH = 1_000;
+/** The number of characters to keep before the first match of a truncated line. */
 const LEADING_CONTEXT = 200;
 
 /**

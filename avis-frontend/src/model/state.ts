@@ -1,6 +1,9 @@
 import type { DeviceTrouble, Instance, Service } from "../api/records";
 
-/** The states that have their own icon. `away` is a service on another device, whose state is unknown. */
+/**
+ * The states that have their own icon. `asleep` is an idle on-demand service. `retry` covers backing off and every `InstanceTrouble`.
+ * `away` is a service on another device, whose state is unknown.
+ */
 export type StateKind = "running" | "starting" | "waiting" | "asleep" | "retry" | "failed" | "draining" | "ended" | "away" | "stale";
 
 /**

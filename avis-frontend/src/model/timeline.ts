@@ -90,6 +90,7 @@ function unhandledOf(hops: readonly Hop[], indexById: ReadonlyMap<string, number
       .filter((name) => (name ? !handlers?.has(name) : !handlers))
       .flatMap((service) => {
         // Find the last manual action on this delivery. After a resend the kanban is in transit again, and after a deletion it is gone.
+        // The action must name this receiver or no receiver. "?" matches neither.
         const isAboutThisDelivery = (other: Hop) => other.parents.includes(hop.id) && (!service || [service, ""].includes(manualActionOf(other)?.givenUpBy ?? "?"));
         const lastAction = hops.findLast((other) => manualActionOf(other) && isAboutThisDelivery(other));
         if (!lastAction) return [{ parent: index, service, parked: null }];
@@ -131,5 +132,6 @@ export function ticksOf(durationMs: number): number[] {
   const roughStep = durationMs / 5;
   const power = 10 ** Math.floor(Math.log10(roughStep));
   const step = power * ([1, 2, 5, 10].find((factor) => factor * power >= roughStep) ?? 10);
+  // The 1e-9 keeps a rounding error from dropping the last tick.
   return Array.from({ length: Math.floor(durationMs / step + 1e-9) + 1 }, (_, index) => index * step);
 }

@@ -12,6 +12,7 @@ export type TimeRange = Pick<Trend, "from" | "to">;
 export type TrendParams = TrendQuestion & { second?: string; third?: string; fourth?: string; span?: number };
 
 const HASH_PREFIX = "#trend?";
+/** The time to show before and after an event. */
 const CONTEXT_MS = HOUR_MS / 4;
 const [MIN_SPAN_MS, MAX_SPAN_MS] = [2_000, 31 * 24 * HOUR_MS];
 
@@ -43,6 +44,7 @@ const clampSpan = (span: number) => Math.round(Math.min(MAX_SPAN_MS, Math.max(MI
 
 export function timeRangeOf({ from, to, span }: Pick<TrendParams, "from" | "to" | "span">, now: number): TimeRange {
   const end = to ? Math.min(to, now) : now;
+  // Without a range or span, show the last 30 minutes.
   return { from: end - clampSpan(from && to ? to - from : span || HOUR_MS / 2), to: end };
 }
 

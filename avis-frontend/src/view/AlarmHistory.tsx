@@ -11,7 +11,7 @@ import { usePastAlarms, type LogCalls } from "./useLogParts";
 
 const PAGE_SIZE = 100;
 
-/** Lists the logged alarms of the machine that `thing` names, or of all if it is empty, newest first. */
+/** Lists the logged alarms of the machine that `thing` names, newest first. If `thing` is empty, lists the alarms of all machines. */
 export function AlarmHistory({ calls, thing, now }: { calls: LogCalls; thing: string; now: number }) {
   const words = useWords();
   const [filter, setFilter] = useState("");
@@ -30,12 +30,12 @@ export function AlarmHistory({ calls, thing, now }: { calls: LogCalls; thing: st
   );
 }
 
-/** Lists past alarms, each with a link to its trend. The last line shows how far back the list reaches. */
+/** Lists past alarms, each with a link to its trend. The last line shows `reached`, the time back to which the list is complete. */
 export function PastAlarms({ alarms, failure, complete, reached, limit = PAGE_SIZE, now }: ReturnType<typeof usePastAlarms> & { limit?: number; now: number }) {
   const words = useWords();
   const { trend: texts, screen, format } = words;
   const describeEvents = ({ since, until, cleared, seen, shelved }: PastAlarm) => {
-    // After a start with a date, a bare time would read as a time of that day.
+    // If the start is shown with a date, show all other times with a date too. Otherwise they would read as times of the start's day.
     const when = (at: number) => (format.eventTime(since, now) === format.timestamp(since) ? format.timestamp(at) : format.eventTime(at, now));
     return [
       !cleared ? texts.notCleared(when(since)) : (cleared.reason ? texts.noLongerChecked : texts.alarmPeriod)(when(since), when(until)),

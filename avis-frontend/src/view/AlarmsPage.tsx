@@ -86,7 +86,7 @@ function AlarmRow({ apiAlarm, alarm, canEdit, isOnline, now }: AlarmsPageProps &
   );
 }
 
-/** A button that removes an item, such as a machine. The list's next poll shows the result. */
+/** A button that makes AION forget a source of values, such as a retired machine. The list's next poll shows the result. */
 function ForgetButton({ name, call }: { name: string; call: () => Promise<unknown> }) {
   const { alarms } = useWords();
   return (

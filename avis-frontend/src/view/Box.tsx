@@ -42,6 +42,7 @@ function canSkipRender(previous: BoxProps, next: BoxProps): boolean {
   return (next.isNearViewport ? names : APPEARANCE_PROPS).every((name) => previous[name] === next[name]);
 }
 
+/** The props that are kept up to date even far from the viewport. */
 const APPEARANCE_PROPS = ["node", "kind", "missesCycles", "alarmsText", "left", "top", "width", "isSelected", "isMatch"] as const;
 
 /** A service in the graph. Its props compare cheaply, so that only changed boxes are re-rendered. */

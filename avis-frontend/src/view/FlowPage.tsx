@@ -36,7 +36,7 @@ interface FlowPageProps {
  */
 export function FlowPage({ flow, selectedId, services, acrossDevices, now, logLagMs, backUrl }: FlowPageProps) {
   const words = useWords();
-  // The key of the flow that is known to be complete. Polling stops for it.
+  // The polling key (flow id and `acrossDevices`) of a flow that is known to be complete. Polling stops for that key.
   const [finishedKey, setFinishedKey] = useState("");
   const { value, failure, receivedAt } = usePolled<LoadedFlow>(
     `flow ${flow} ${acrossDevices}`,

@@ -39,6 +39,7 @@ export function Lines({ buffer, label, highlight, hrefOf, targetId, loadOlder, l
   const words = useWords();
   const viewportRef = useRef<HTMLDivElement>(null);
   const contentRef = useRef<HTMLDivElement>(null);
+  // The element that must stay in place when lines change, or "end" while following the newest lines.
   const anchor = useRef<{ element: Element; top: number } | "end">("end");
   const lastScrollTop = useRef(0);
 

@@ -5,6 +5,7 @@ import { useWords } from "../words";
 
 /** Maximum number of groups to show. */
 const MAX_GROUPS = 12;
+/** The length at which a reason is truncated. */
 const MAX_LENGTH = 200;
 
 interface ParkedReasonsProps {

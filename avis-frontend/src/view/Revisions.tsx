@@ -9,7 +9,7 @@ import { usePolled } from "./usePolled";
 /** Number of revisions that are always shown. Older ones are collapsed. */
 const VISIBLE_COUNT = 8;
 
-/** Lists the revisions of services.yml, newest first, with their authors and changes. */
+/** Lists the revisions of services.yml, newest first, with their authors and changes. The list reloads whenever `version` changes. */
 export function Revisions({ version }: { version: string }) {
   const words = useWords();
   const { value = [], failure } = usePolled(`revisions ${version}`, fetchRevisions, 0);

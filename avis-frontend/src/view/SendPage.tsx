@@ -17,7 +17,10 @@ interface SendPageProps {
   canEdit: boolean;
 }
 
-/** The recipient of the most recent draft. The metadata text is stored separately for each service. */
+/**
+ * The recipient of the most recent draft: the service, its instance number and the connection key. The metadata text is stored separately
+ * for each service.
+ */
 interface RecipientDraft {
   service: string;
   number: string;

@@ -25,6 +25,7 @@ export interface Diagnosis {
 export function diagnosesOf({ name, instances }: Explanation): Diagnosis[] {
   const diagnoses = new Map<string, Diagnosis>();
   for (const { number, causes } of instances) {
+    // AION describes the problem in `what`, and the remedy in `todo`.
     for (const { code, what, todo } of causes.slice(0, 1)) {
       const key = `${code} ${todo}`;
       const existing = diagnoses.get(key);
@@ -57,7 +58,7 @@ export function ServiceDiagnosis({ service, instanceCount }: { service: string; 
   const words = useWords();
   const session = useSyncExternalStore(onSessionChange, signInState);
   const { value, failure, receivedAt } = usePolled(`why ${service}`, () => api.fetchExplanation(service), POLL_INTERVAL_MS);
-  // When the diagnosis arrived that was displayed as the user requested a restart. The notice stays until a newer diagnosis arrives.
+  // The `receivedAt` of the diagnosis that was shown when the user requested a restart. The notice stays until a newer diagnosis arrives.
   const [restartedDiagnosisAt, setRestartedDiagnosisAt] = useState<number>();
   if (!value) return failure ? <p className="quiet">{failure}</p> : null;
   const diagnoses = diagnosesOf(value);

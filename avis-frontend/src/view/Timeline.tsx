@@ -53,6 +53,7 @@ function StepRow({ step: { hop, wait, work, parent }, index, steps, toPercent, i
   const manualAction = manualActionOf(hop);
   const sentText = manualAction ? (manualAction.wasDropped ? words.stepDropped : words.stepResent)(manualAction.givenUpBy) : words.stepSent;
   const label = [
+    // Omit a wait of less than 0.01 ms.
     ...(wait && wait.to - wait.from >= 0.01 ? [words.waitTime(shortDuration(wait.to - wait.from))] : []),
     hop.workMs === null ? sentText : words.workTime(shortDuration(work.to - work.from)),
     ...(hop.files > 0 ? [words.fileCount(count(hop.files))] : []),

@@ -43,6 +43,7 @@ export function TrendChart(props: TrendChartProps) {
     const values = axisSeries.flatMap(({ line, statistics }) => [statistics?.min ?? 0, statistics?.max ?? 0, ...(line === firstLine ? limits.map(({ value }) => value) : [])]);
     const axis = valueAxis(values, words.language);
     const unit = escapeHidden(axisSeries[0]?.line.unit ?? "");
+    // The axis is as wide as its longest label, or its unit up to 6 characters.
     return { ...axis, axisSeries, unit, axisWidth: 10 + CHAR_WIDTH_PX * Math.max(2, Math.min(6, unit.length), ...axis.labels.map(({ length }) => length)) };
   });
   // Returns the total width of the first `count` axes on one side (0 is left, 1 is right). Axes alternate between the sides.
@@ -63,6 +64,7 @@ export function TrendChart(props: TrendChartProps) {
       <svg width={width} height={height}>
         <g transform={`translate(${plotArea.left} ${TOP_MARGIN_PX})`}>
           {ticks.map((at, index) => {
+            // `offset` is the UTC offset, which follows only a time that occurs twice because of daylight saving time.
             const [time, offset] = (step < 60_000 ? format.timeOfDay(at) : format.timeOrDate(at, at)).split(" ");
             return (
               <g key={at} transform={`translate(${Math.round(x(at))} ${plotArea.height})`} textAnchor="middle">

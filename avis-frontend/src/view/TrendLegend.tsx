@@ -35,7 +35,7 @@ async function fetchCurrentTags(calls: LogCalls, params: TrendParams) {
   return tags;
 }
 
-/** Lists the current value, minimum, mean and maximum of each tag, and lets a person add and remove tags. */
+/** Lists the current value, minimum, mean and maximum of each tag, and lets the user add and remove tags. */
 export function TrendLegend({ params, lines, range, calls, now, children }: TrendLegendProps) {
   const words = useWords();
   const { trend: texts, format } = words;

@@ -71,6 +71,7 @@ export default function TrendView({ params, calls, now, children }: TrendViewPro
     const { rows, reached } = csvPage(thing || service, parts);
     return { rows, next: reached > range.from ? String(reached) : null };
   };
+  // A button that zooms by `factor` and pans by the fraction `shift`. In live mode, it zooms around the right edge instead of the centre.
   const moveButton = (name: "earlier" | "later" | "zoomIn" | "zoomOut", sign: string, factor: number, shift: number) => (
     <button type="button" aria-label={texts[name]} title={texts[name]} onClick={() => showRange(zoomAndPan(range, factor, to ? 0.5 : 1, shift))}>{sign}</button>
   );

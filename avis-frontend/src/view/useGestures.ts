@@ -43,6 +43,7 @@ export function useGestures(onZoom: ZoomHandler, onSelect: (from: number, to: nu
     },
     onLostPointerCapture(event: PointerEvent) {
       pointerPositions.current.delete(event.pointerId);
+      // A drag of less than 1 % of the width counts as a click.
       if (dragStart !== null && cursor !== null && Math.abs(cursor - dragStart) > 0.01) onSelect(Math.min(dragStart, cursor), Math.max(dragStart, cursor));
       setDragStart(null);
     },

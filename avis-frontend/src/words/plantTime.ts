@@ -56,5 +56,6 @@ export const isInRepeatedHour = (at: number) => instantsOf(at + offsetAt(at)).le
 /** Parses the value of a `datetime-local` input; NaN if it is empty. In a repeated hour, the end of a range is the later instant. */
 export function parseLocalInput(input: string, isEnd = false) {
   const localTime = Date.parse(`${input}Z`);
+  // In a skipped hour, use the offset from before the change.
   return instantsOf(localTime).at(isEnd ? -1 : 0) ?? localTime - offsetAt(localTime - DAY_MS);
 }
