@@ -33,15 +33,15 @@ async function fetchTagFacts({ service, thing }: MachineName) {
 
 /** The requests of the trend views. Values come from the kanban log; limits and alarms come from all rules. */
 export const trendCalls = {
-  async trend(question: TrendQuestion): Promise<Trend> {
-    const { hold, settingsOf } = await fetchTagFacts(question);
-    return { ...(await fetchJson<Trend>(`api/kanban/trend?${toQueryString({ ...question, hold })}`)), ...settingsOf(question.field) };
+  async trend(query: TrendQuestion): Promise<Trend> {
+    const { hold, settingsOf } = await fetchTagFacts(query);
+    return { ...(await fetchJson<Trend>(`api/kanban/trend?${toQueryString({ ...query, hold })}`)), ...settingsOf(query.field) };
   },
   async tags(machine: MachineName): Promise<MachineTags> {
     const [{ settingsOf }, machineTags] = await Promise.all([fetchTagFacts(machine), fetchExactJson(`api/kanban/tags?${toQueryString(machine)}`) as Promise<MachineTags>]);
     return { ...machineTags, tags: machineTags.tags.map((tag) => ({ ...tag, ...settingsOf(tag.field) })) };
   },
-  alarms: (question = {}) => fetchJson<AlarmHistory>(`api/pages/alarms?${toQueryString(question)}`),
+  alarms: (query = {}) => fetchJson<AlarmHistory>(`api/pages/alarms?${toQueryString(query)}`),
 };
 
 /** Fetches a field's history. Fails with 404 unless a page shows the field as a `curve`. */

@@ -95,10 +95,10 @@ function markLost(failure: string) {
 async function pollWorkers(): Promise<readonly WorkerStatus[]> {
   if (workers.length > 0) return fetchWorkers();
   if (shownWorker() || performance.now() - workersPolledAt < WORKERS_POLL_INTERVAL_MS) return [];
-  const response = await fetchWorkers().catch(() => []);
+  const fetchedWorkers = await fetchWorkers().catch(() => []);
   // Start the long interval only once AION has responded, because an empty list may also mean a failed request.
   if (services) workersPolledAt = performance.now();
-  return response;
+  return fetchedWorkers;
 }
 
 /** Polls services, workers and alarms until `epoch` no longer equals `pollEpoch`. */

@@ -107,7 +107,7 @@ function describeAlert({ code, subject, text, reason, figures }: DeviceTrouble, 
   const waiting = queueLength > 0 ? queueText : null;
   const otherCount = similarAlerts.length - 1;
   const affectsOnlySome = otherCount === 0 && affected < instances;
-  const serviceHeadline = (tone: Tone, strong: string) => headline(tone, strong, "", { service: subject });
+  const serviceHeadline = (tone: Tone, title: string) => headline(tone, title, "", { service: subject });
   const fallback = words.health.headlines[code]?.(escapeHidden(subject)) ?? toSentence(escapeHidden(text));
   switch (code) {
     case "lost":

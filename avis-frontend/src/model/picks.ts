@@ -81,8 +81,8 @@ export const longestConstantOf = (pattern: string) =>
     // Patterns encode a space within a word as a non-breaking space.
     .replaceAll("\u00a0", " ")
     .split("<*>")
-    .map((position) => position.trim())
-    .reduce((longest, position) => (position.length > longest.length ? position : longest), "");
+    .map((part) => part.trim())
+    .reduce((longest, part) => (part.length > longest.length ? part : longest), "");
 
 /** A pick that the user has just acknowledged or muted. */
 export interface DismissedPick {

@@ -21,7 +21,7 @@ export interface LineSegment {
 /** The number of characters of a line to show until the user expands it. */
 const MAX_LENGTH = 1_000;
 /** The number of characters to keep before the first match of a truncated line. */
-const LEADING_CONTEXT = 200;
+const LEADING_CONTEXT_LENGTH = 200;
 
 /**
  * Splits a line into search matches and the text between them.
@@ -33,7 +33,7 @@ export function splitAtMatches(line: string, query: string, showsAll: boolean): 
   const pattern = query && new RegExp(query.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "gi");
   const firstMatchAt = pattern ? plainLine.search(pattern) : -1;
   const isTruncated = !showsAll && plainLine.length > MAX_LENGTH;
-  const from = isTruncated && firstMatchAt > MAX_LENGTH - LEADING_CONTEXT ? firstMatchAt - LEADING_CONTEXT : 0;
+  const from = isTruncated && firstMatchAt > MAX_LENGTH - LEADING_CONTEXT_LENGTH ? firstMatchAt - LEADING_CONTEXT_LENGTH : 0;
   const text = isTruncated ? `${from > 0 ? "… " : ""}${plainLine.slice(from, from + MAX_LENGTH)} …` : plainLine;
   const segments: LineSegment[] = [];
   let end = 0;

@@ -44,7 +44,7 @@ export function timelineOf({ hops }: Trace, services: readonly Service[], parked
   const absoluteSteps = hops.map((hop) => {
     const parents = hop.parents.flatMap((id) => indexById.get(id) ?? []);
     // Of several parents, use the one that was sent last.
-    const parent = parents.sort((kanban, b) => (parseTime(hops[b]?.sent) ?? 0) - (parseTime(hops[kanban]?.sent) ?? 0))[0] ?? null;
+    const parent = parents.sort((a, b) => (parseTime(hops[b]?.sent) ?? 0) - (parseTime(hops[a]?.sent) ?? 0))[0] ?? null;
     const sentAt = parseTime(hop.sent) ?? 0;
     const from = parseTime(hop.entered) ?? sentAt;
     const to = Math.max(from, parseTime(hop.left) ?? sentAt);

@@ -34,8 +34,8 @@ export function trialHeadline(trial: Trial, { trial: words, format: { count } }:
   const degraded = firstDegraded(result);
   if (degraded) return headline("bad", words.wouldGiveUp(degraded.name, count(deadLetterCount(degraded))));
   const changedServices = result.ran.filter(({ differences }) => differences.length > 0);
-  const withOtherCount = changedServices.find(({ finished, wouldFinish }) => finished !== wouldFinish);
-  if (withOtherCount) return headline("rest", words.wouldFinish(withOtherCount.name, count(withOtherCount.wouldFinish), count(withOtherCount.finished)));
+  const serviceWithChangedCount = changedServices.find(({ finished, wouldFinish }) => finished !== wouldFinish);
+  if (serviceWithChangedCount) return headline("rest", words.wouldFinish(serviceWithChangedCount.name, count(serviceWithChangedCount.wouldFinish), count(serviceWithChangedCount.finished)));
   if (changedServices[0]) return headline("rest", words.otherValues(changedServices[0].name));
   const receiver = result.watched.find(({ got, wouldGet }) => got !== wouldGet);
   if (receiver) return headline("rest", words.wouldGet(receiver.name, count(receiver.wouldGet), count(receiver.got)));

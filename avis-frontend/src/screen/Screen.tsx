@@ -178,7 +178,7 @@ export function Screen({ page }: { page: Page }) {
             item.kind === "picture" ? (
               <Picture key={item.index} item={item} isOnline={isOnline} now={now} send={(id) => page.show.send(item.index, id)} />
             ) : (
-              <Lookup key={JSON.stringify(item)} item={item} isOnline={isOnline} now={now} lookUp={(question, csv) => page.show.lookUp(item.index, question, { csv })} />
+              <Lookup key={JSON.stringify(item)} item={item} isOnline={isOnline} now={now} lookUp={(query, csv) => page.show.lookUp(item.index, query, { csv })} />
             ),
           )}
         </div>

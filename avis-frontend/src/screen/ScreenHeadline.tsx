@@ -6,7 +6,7 @@ import { AlarmButtons, AlarmLine, AlarmLink, Priority, type AlarmCalls } from ".
 import { Icon, type IconName } from "../view/Icon";
 import { useWords, type Words } from "../words";
 
-type HeadlineParts = [mark: IconName | null, strong: string, quiet: string];
+type HeadlineParts = [icon: IconName | null, title: string, detail: string];
 
 /**
  * Returns the icon, title and detail of the headline. A raised alarm comes first, then rules that can't evaluate (`blind`), unchecked
@@ -42,7 +42,7 @@ interface ScreenHeadlineProps {
 export function ScreenHeadline({ page, status, show, hasAlarms, calls, now }: ScreenHeadlineProps) {
   const words = useWords();
   const firstAlarm = status.online ? show?.alarms?.[0] : undefined;
-  const [mark, title, detail] = ((): HeadlineParts => {
+  const [icon, title, detail] = ((): HeadlineParts => {
     if (!status.online && status.message) return ["stale", status.message, words.screen.asOf(words.format.eventTime(now - page.age()))];
     return status.online && show ? headlinePartsOf(show, hasAlarms, now, words) : ["waiting", words.connecting, ""];
   })();
@@ -50,8 +50,8 @@ export function ScreenHeadline({ page, status, show, hasAlarms, calls, now }: Sc
   const standaloneAlarm = firstAlarm?.thing ? undefined : firstAlarm;
   return (
     <header>
-      <h1 className={mark ?? undefined}>
-        {mark && <Icon icon={mark} />}
+      <h1 className={icon ?? undefined}>
+        {icon && <Icon icon={icon} />}
         <span>
           <b aria-live="assertive"><AlarmLink alarm={firstAlarm}>{title}</AlarmLink></b>
           {standaloneAlarm && <Priority alarm={standaloneAlarm} />} <span className="quiet">{detail}</span>

@@ -36,11 +36,11 @@ export function PastAlarms({ alarms, failure, complete, reached, limit = PAGE_SI
   const { trend: texts, screen, format } = words;
   const describeEvents = ({ since, until, cleared, seen, shelved }: PastAlarm) => {
     // If the start is shown with a date, show all other times with a date too. Otherwise they would read as times of the start's day.
-    const when = (at: number) => (format.eventTime(since, now) === format.timestamp(since) ? format.timestamp(at) : format.eventTime(at, now));
+    const formatTime = (at: number) => (format.eventTime(since, now) === format.timestamp(since) ? format.timestamp(at) : format.eventTime(at, now));
     return [
-      !cleared ? texts.notCleared(when(since)) : (cleared.reason ? texts.noLongerChecked : texts.alarmPeriod)(when(since), when(until)),
-      seen && screen.acknowledgedAt(when(seen.at), escapeHidden(seen.user)),
-      shelved && texts.shelvedAt(when(shelved.at), escapeHidden(shelved.user), escapeHidden(shelved.reason)),
+      !cleared ? texts.notCleared(formatTime(since)) : (cleared.reason ? texts.noLongerChecked : texts.alarmPeriod)(formatTime(since), formatTime(until)),
+      seen && screen.acknowledgedAt(formatTime(seen.at), escapeHidden(seen.user)),
+      shelved && texts.shelvedAt(formatTime(shelved.at), escapeHidden(shelved.user), escapeHidden(shelved.reason)),
     ];
   };
   return (

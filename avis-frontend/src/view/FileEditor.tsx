@@ -110,9 +110,9 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
   const isConfirming = canApply && differenceToConfirm === currentDifference;
   const submit = async (isConfirmed = false) => {
     if (!canApply || base.version === null) return;
-    const mustAsk = currentDifference.endsEverything && !isConfirmed;
-    setDifferenceToConfirm(mustAsk ? currentDifference : null);
-    if (mustAsk) return;
+    const needsConfirmation = currentDifference.endsEverything && !isConfirmed;
+    setDifferenceToConfirm(needsConfirmation ? currentDifference : null);
+    if (needsConfirmation) return;
     setBusy(true);
     setFailure("");
     try {

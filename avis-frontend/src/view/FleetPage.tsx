@@ -82,14 +82,14 @@ function WorkerGroupSection({ group: { name, members }, title, matches }: { grou
       <ol className={name ? "cells" : "cells named"}>
         {members.map(({ label, worker }) => {
           const trouble = troubleOf(worker);
-          const age = worker.ageMs !== null && worker.ageMs >= SHOW_AGE_FROM_MS && words.format.roughDuration(worker.ageMs);
+          const ageText = worker.ageMs !== null && worker.ageMs >= SHOW_AGE_FROM_MS && words.format.roughDuration(worker.ageMs);
           const description = `${worker.name}, ${words.fleet.state(trouble)}`;
           return (
             <li key={worker.name} className={trouble ? `is-${TROUBLE_LEVELS[trouble]}` : undefined}>
               <a className={matches.has(worker.name) ? "hit" : undefined} href={workerUrl(worker.name)} title={description} aria-label={description}>
                 {label}
               </a>
-              <small>{age}</small>
+              <small>{ageText}</small>
             </li>
           );
         })}

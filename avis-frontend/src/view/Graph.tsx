@@ -145,10 +145,10 @@ export function Graph({ graph, live, isStale, selection, matches, label }: Graph
                 const position = layout.boxes.get(id);
                 if (!node || !position) return null;
                 const x = leftOf(columns, position.column);
-                const state = live.nodes.get(id);
-                const waiting = state?.waiting ?? 0;
-                const growth = Math.round(state?.growth ?? 0);
-                const kind = node.device ? "away" : isStale ? "stale" : (state?.state.kind ?? UNKNOWN_STATE.kind);
+                const liveNode = live.nodes.get(id);
+                const waiting = liveNode?.waiting ?? 0;
+                const growth = Math.round(liveNode?.growth ?? 0);
+                const kind = node.device ? "away" : isStale ? "stale" : (liveNode?.state.kind ?? UNKNOWN_STATE.kind);
                 return (
                   <Box
                     key={id}
@@ -157,21 +157,21 @@ export function Graph({ graph, live, isStale, selection, matches, label }: Graph
                     top={position.y}
                     width={columns.box}
                     kind={kind}
-                    missesCycles={!isStale && missesCycles(state)}
+                    missesCycles={!isStale && missesCycles(liveNode)}
                     alarmsText={isStale ? "" : alarmsText(live, id, words)}
                     status={
                       node.device
                         ? words.onDevice(node.device)
                         : isStale
                           ? words.asOf(words.format.eventTime(live.at))
-                          : state
-                            ? nodeText(state, live.at, words)
+                          : liveNode
+                            ? nodeText(liveNode, live.at, words)
                             : words.state.waiting
                     }
-                    instanceCount={state?.state.instanceCount ?? 1}
+                    instanceCount={liveNode?.state.instanceCount ?? 1}
                     backlog={waiting > 0 ? words.waitingCount(words.format.count(waiting)) : ""}
                     growth={growth > 0 ? words.queueGrowth(words.format.count(growth)) : ""}
-                    level={state?.queue ?? "none"}
+                    level={liveNode?.queue ?? "none"}
                     isSelected={selection.length === 1 && selection[0] === id}
                     isMatch={matches.has(id)}
                     isNearViewport={!isTiny && overlaps({ left: x, top: position.y, right: x + columns.box, bottom: position.y + BOX_HEIGHT_PX }, renderArea)}

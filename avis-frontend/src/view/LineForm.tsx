@@ -30,12 +30,12 @@ export function LineForm({ search, services, writers }: LineFormProps) {
   // Combine both lists: a removed service may still have log lines, and a new one has none yet.
   const names = [...new Set([...services.map(({ name }) => name), ...writers.map(({ service }) => service)])].sort();
   const instances = services.find(({ name }) => name === search.service)?.instances ?? [];
-  const numbers = [...new Set(instances.map(({ number }) => `${number}`))];
+  const instanceNumbers = [...new Set(instances.map(({ number }) => `${number}`))];
   const filters = (
     <>
       <Choice label={words.service} value={search.service} values={names} onSelect={(service) => submit({ service, number: "" })} />
-      {(numbers.length > 1 || search.number) && (
-        <Choice label={words.instanceNumber} value={search.number} values={numbers} onSelect={(number) => submit({ number })} />
+      {(instanceNumbers.length > 1 || search.number) && (
+        <Choice label={words.instanceNumber} value={search.number} values={instanceNumbers} onSelect={(number) => submit({ number })} />
       )}
       <Choice
         label={words.level}

@@ -52,10 +52,10 @@ function PickList({ page, showsMuted, expandedId, services, canEdit, reload }: P
   const listUrl = showsMuted ? MUTED_PICKS_URL : PICKS_URL;
   // Returns the same service's other groups that have a text pattern.
   const mergeCandidatesOf = (pick: LogPick) => page.picks.filter(({ service, group, pattern }) => service === pick.service && group !== pick.group && pattern);
-  const without = (id: string) => (previous: readonly DismissedPick[]) => previous.filter(({ pick }) => pick.id !== id);
+  const withoutPick = (id: string) => (previous: readonly DismissedPick[]) => previous.filter(({ pick }) => pick.id !== id);
   const dismiss = (pick: LogPick, notice: string, undo: DismissedPick["undo"]) => {
     const index = rows.findIndex((row) => row.pick.id === pick.id);
-    setDismissed((previous) => [...without(pick.id)(previous), { pick, index, notice, undo }]);
+    setDismissed((previous) => [...withoutPick(pick.id)(previous), { pick, index, notice, undo }]);
     navigate(listUrl);
     reload();
   };
@@ -88,7 +88,7 @@ function PickList({ page, showsMuted, expandedId, services, canEdit, reload }: P
                     autoFocus
                     call={dismissal.undo}
                     onDone={() => {
-                      setDismissed(without(pick.id));
+                      setDismissed(withoutPick(pick.id));
                       navigate(pickUrl(pick.id));
                       reload();
                     }}

@@ -20,10 +20,10 @@ export function PipelineList({ graph, live, isStale, matches, label }: { graph: 
   return (
     <ol className="list" aria-label={label}>
       {rows.map(({ node, isBranch, connectsUp, connectsDown }) => {
-        const state = live.nodes.get(node.id);
-        const kind = node.device ? "away" : isStale ? "stale" : (state?.state.kind ?? "waiting");
-        const waiting = state?.waiting ?? 0;
-        const rate = Math.max(state?.counts.inRate ?? 0, state?.counts.outRate ?? 0);
+        const liveNode = live.nodes.get(node.id);
+        const kind = node.device ? "away" : isStale ? "stale" : (liveNode?.state.kind ?? "waiting");
+        const waiting = liveNode?.waiting ?? 0;
+        const rate = Math.max(liveNode?.counts.inRate ?? 0, liveNode?.counts.outRate ?? 0);
         const alarms = isStale ? "" : alarmsText(live, node.id, words);
         const isLongName = node.name.length * CHAR_WIDTH_PX > NAME_WIDTH_PX;
         return (
@@ -39,8 +39,8 @@ export function PipelineList({ graph, live, isStale, matches, label }: { graph: 
               <span className={isLongName ? "name long" : "name"}>
                 <ServiceName name={node.name} width={NAME_WIDTH_PX} isLong={isLongName} />
                 <small>
-                  <Icon icon={alarms ? "failed" : !isStale && missesCycles(state) ? "warning" : kind} />
-                  {node.device ? words.onDevice(node.device) : isStale ? words.asOf(words.format.eventTime(live.at)) : alarms || (state && nodeText(state, live.at, words))}
+                  <Icon icon={alarms ? "failed" : !isStale && missesCycles(liveNode) ? "warning" : kind} />
+                  {node.device ? words.onDevice(node.device) : isStale ? words.asOf(words.format.eventTime(live.at)) : alarms || (liveNode && nodeText(liveNode, live.at, words))}
                 </small>
               </span>
               <span className="value">

@@ -24,7 +24,7 @@ export interface Comparison {
 export function useDifference(text: string | null, storedFile: StoredFile, isRollback = false): { comparison: Comparison | null; failure: string } {
   const [comparison, setComparison] = useState<Comparison | null>(null);
   const [failure, setFailure] = useState("");
-  const state = useRef({ text, against: storedFile, isRequesting: false, isRequestPending: false });
+  const state = useRef({ text, storedFile, isRequesting: false, isRequestPending: false });
   useEffect(() => {
     const latest = state.current;
     let timer = 0;
@@ -34,10 +34,10 @@ export function useDifference(text: string | null, storedFile: StoredFile, isRol
       if (latest.isRequesting || latest.text === null) return;
       latest.isRequesting = true;
       const sentText = latest.text;
-      const base = latest.against;
+      const sentStoredFile = latest.storedFile;
       try {
         const difference = await compareFile(sentText, isRollback);
-        setComparison({ text: sentText, storedFile: base, difference });
+        setComparison({ text: sentText, storedFile: sentStoredFile, difference });
         setFailure("");
       } catch (error) {
         setFailure(errorMessage(error));
@@ -47,7 +47,7 @@ export function useDifference(text: string | null, storedFile: StoredFile, isRol
       if (latest.isRequestPending) void request();
     };
     latest.text = text;
-    latest.against = storedFile;
+    latest.storedFile = storedFile;
     timer = window.setTimeout(() => void request(), DEBOUNCE_MS);
     return () => {
       latest.text = null;

@@ -145,7 +145,7 @@ export function useLines(search: LineSearch) {
     pendingCursor.current = next;
     update(() => ({ busy: true, failure: "" }));
     // Unlike `update`, this leaves the state of a newer search alone.
-    const updateIfCurrent: typeof update = (change) => setStoredState((previous) => (previous.key === key ? { ...previous, ...change(previous) } : previous));
+    const updateIfCurrent: typeof update = (getChanges) => setStoredState((previous) => (previous.key === key ? { ...previous, ...getChanges(previous) } : previous));
     try {
       const pageQuery = next === RESUME_AT_OLDEST ? toSearchQuery({ ...search, to: timeAfterOldest(buffer) }) : query;
       const page = await api.searchLines(

@@ -22,7 +22,7 @@ export function useTrial(request: TrialRequest | null, abortedMessage: string): 
     runTrial(request, controller.signal, onEvent).then(
       // `onEvent` ignores this if the run has reported its end. Otherwise the empty text becomes `abortedMessage` below.
       () => onEvent({ failure: "" }),
-      (reason) => onEvent({ failure: errorMessage(reason) }),
+      (error) => onEvent({ failure: errorMessage(error) }),
     );
     return () => controller.abort();
   }, [request]);

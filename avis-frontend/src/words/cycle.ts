@@ -19,9 +19,9 @@ export const cycleInEnglish = {
   longestDelay: (time: string) => `The longest delay: ${time}`,
   burstLabel: "then several at once",
   causesTitle: "What late cycles waited for",
-  countInLast: (count: string, span: string) => `${count} in the last ${span}`,
+  countInLast: (count: string, duration: string) => `${count} in the last ${duration}`,
   delay: "Delay of a cycle",
-  lastPeriod: (span: string) => `last ${span}`,
+  lastPeriod: (duration: string) => `last ${duration}`,
   /** Labels for the median, the 99th and 99.9th percentiles, and the maximum. */
   percentileLabels: ["half of them", "99 of 100", "999 of 1,000", "the longest"] satisfies [string, string, string, string],
   /** Keyed by the cause code that AION reports. */
@@ -55,7 +55,7 @@ export const cycleInEnglish = {
   } as Record<string, { name: string; description: string; remedy: string } | undefined>,
   busiestOtherProgram: (name: string) => `The busiest other program was ${name}.`,
   processNotVisible: "AION does not see its process, so it can't tell a collector's pause or a lack of cores.",
-  clockJumped: (when: string) => `A clock jumped at ${when}. The cycles of those seconds are not counted.`,
+  clockJumped: (time: string) => `A clock jumped at ${time}. The cycles of those seconds are not counted.`,
   inTerminal: "In a terminal",
 };
 
@@ -76,9 +76,9 @@ export const cycleInJapanese: typeof cycleInEnglish = {
   longestDelay: (time) => `最大の遅延: ${time}`,
   burstLabel: "その後まとめて",
   causesTitle: "遅れの原因",
-  countInLast: (count, span) => `過去 ${span}に ${count} 回`,
+  countInLast: (count, duration) => `過去 ${duration}に ${count} 回`,
   delay: "周期の遅延",
-  lastPeriod: (span) => `過去 ${span}`,
+  lastPeriod: (duration) => `過去 ${duration}`,
   percentileLabels: ["中央値", "99 %", "99.9 %", "最大"],
   causes: {
     queue: {
@@ -110,6 +110,6 @@ export const cycleInJapanese: typeof cycleInEnglish = {
   },
   busiestOtherProgram: (name) => `ほかで最も CPU を使っていたのは ${name} です。`,
   processNotVisible: "AION からプロセスが見えないため、GC による停止やコア不足は判別できません。",
-  clockJumped: (when) => `${when} に時計が飛びました。その数秒間の周期は数えていません。`,
+  clockJumped: (time) => `${time} に時計が飛びました。その数秒間の周期は数えていません。`,
   inTerminal: "ターミナルでは",
 };

@@ -9,9 +9,9 @@ export const diskInEnglish = {
   sweeperTooOld: "The data-sweeper is older than this page.",
   noDisk: "AION has no data yet.",
   usage: (percent: number) => `The disk is ${percent} % full.`,
-  timeUntilFull: (span: string) => `It lasts another ${span} if it goes on like this.`,
+  timeUntilFull: (duration: string) => `It lasts another ${duration} if it goes on like this.`,
   cleanupThreshold: (limit: number) => `From ${limit} % on, AION deletes what may go.`,
-  fullIn: (span: string) => `The disk will be full in ${span}.`,
+  fullIn: (duration: string) => `The disk will be full in ${duration}.`,
   staysFull: (percent: number) => `The disk stays ${percent} % full.`,
   tooFewDeletable: (limit: number) => `Too few files may go to keep it below ${limit} %.`,
 
@@ -24,7 +24,7 @@ export const diskInEnglish = {
 
   toDeleteTitle: "What would go now",
   toDeleteHelp: "The rules in data-sweeper.yml say what goes, and when.",
-  plannedAt: (clock: string) => `This list is as of ${clock}.`,
+  plannedAt: (time: string) => `This list is as of ${time}.`,
   nothingToDelete: "Nothing.",
   toKeepTitle: "What stays, and why",
   nothingToKeep: "There are no files.",
@@ -60,9 +60,9 @@ export const diskInJapanese: typeof diskInEnglish = {
   sweeperTooOld: "data-sweeper がこのページより古い版です",
   noDisk: "AION のデータはまだありません",
   usage: (percent) => `ディスクの使用率は ${percent} % です`,
-  timeUntilFull: (span) => `このまま増えると、あと ${span} で満杯になります`,
+  timeUntilFull: (duration) => `このまま増えると、あと ${duration} で満杯になります`,
   cleanupThreshold: (limit) => `${limit} % を超えると、AION が削除してよいファイルを削除します`,
-  fullIn: (span) => `ディスクはあと ${span} で満杯になります`,
+  fullIn: (duration) => `ディスクはあと ${duration} で満杯になります`,
   staysFull: (percent) => `ディスクの使用率が ${percent} % から下がりません`,
   tooFewDeletable: (limit) => `削除してよいファイルが少なく、${limit} % 以下にできません`,
 
@@ -75,7 +75,7 @@ export const diskInJapanese: typeof diskInEnglish = {
 
   toDeleteTitle: "今、削除されるもの",
   toDeleteHelp: "何をいつ削除するかは、data-sweeper.yml のルールで決まります。",
-  plannedAt: (clock) => `この一覧は ${clock} 時点のものです。`,
+  plannedAt: (time) => `この一覧は ${time} 時点のものです。`,
   nothingToDelete: "ありません。",
   toKeepTitle: "残るものと、その理由",
   nothingToKeep: "ファイルはありません。",

@@ -51,7 +51,7 @@ export function createFormat(language: string, units: { ms: string; s: string; m
     const formatter = lazy(() => new Intl.NumberFormat(language, options));
     return { format: (value: number) => formatter().format(value) };
   };
-  const whole = numberFormatter({ maximumFractionDigits: 0 });
+  const noDecimals = numberFormatter({ maximumFractionDigits: 0 });
   const oneDecimal = numberFormatter({ maximumFractionDigits: 1 });
   const twoDecimals = numberFormatter({ maximumFractionDigits: 2 });
   const twoDigits = numberFormatter({ maximumSignificantDigits: 2 });
@@ -85,11 +85,11 @@ export function createFormat(language: string, units: { ms: string; s: string; m
     return inUnits(totalSeconds / 3_600, 24, units.d, units.h);
   };
   return {
-    count: (value) => whole.format(value),
-    compactCount: (value) => (value < 10_000 ? whole : compact).format(value),
-    amount: (value) => (value < 1 ? twoDigits : value < 100 ? oneDecimal : whole).format(value),
-    measurement: (value) => (Math.abs(value) < 10_000 ? fiveDigits : Math.abs(value) < 1e15 ? whole : scientific).format(value),
-    rate: (value) => (value < 3 ? oneDecimal.format(value) : whole.format(value)) + "/s",
+    count: (value) => noDecimals.format(value),
+    compactCount: (value) => (value < 10_000 ? noDecimals : compact).format(value),
+    amount: (value) => (value < 1 ? twoDigits : value < 100 ? oneDecimal : noDecimals).format(value),
+    measurement: (value) => (Math.abs(value) < 10_000 ? fiveDigits : Math.abs(value) < 1e15 ? noDecimals : scientific).format(value),
+    rate: (value) => (value < 3 ? oneDecimal.format(value) : noDecimals.format(value)) + "/s",
     timeOrDate: (at, now) => (Math.abs(now - at) < DATELESS_SPAN_MS ? hoursMinutes : day).format(at),
     day: (at) => day.format(at),
     dateTime: (at) => `${day.format(at)} ${hoursMinutes.format(at)}`,
@@ -103,7 +103,7 @@ export function createFormat(language: string, units: { ms: string; s: string; m
     // The thresholds lie just below 0.1, 10, 1,000 and 10,000, so that a value is formatted by its size after rounding.
     shortDuration: (milliseconds) => {
       if (milliseconds < 0.095) return `${twoDecimals.format(milliseconds)} ${units.ms}`;
-      if (milliseconds < 999.5) return `${(milliseconds < 9.95 ? oneDecimal : whole).format(milliseconds)} ${units.ms}`;
+      if (milliseconds < 999.5) return `${(milliseconds < 9.95 ? oneDecimal : noDecimals).format(milliseconds)} ${units.ms}`;
       return milliseconds < 9_950 ? `${oneDecimal.format(milliseconds / 1_000)} ${units.s}` : formatDuration(milliseconds, true);
     },
     bytes: (value) => {

@@ -10,7 +10,7 @@ export const historyInEnglish = {
   now: "now",
   timeLabel: "Time",
   notRunning: "AION did not run.",
-  longestQueue: (count: string, service: string, clock: string) => `Most waited at ${clock}: ${count} for ${service}`,
+  longestQueue: (count: string, service: string, time: string) => `Most waited at ${time}: ${count} for ${service}`,
   /** The peak values of a chart. */
   peaks: (rate: string, waiting: string) => `peaks: ${rate}, ${waiting} waiting`,
   perMinute: (count: string) => `${count}/min`,
@@ -36,7 +36,7 @@ export const historyInJapanese: typeof historyInEnglish = {
   now: "現在",
   timeLabel: "時刻",
   notRunning: "AION は動いていませんでした。",
-  longestQueue: (count, service, clock) => `待ちの最大は ${clock}、${service} で ${count} 件`,
+  longestQueue: (count, service, time) => `待ちの最大は ${time}、${service} で ${count} 件`,
   peaks: (rate, waiting) => `最大 ${rate}、待ち最大 ${waiting} 件`,
   perMinute: (count) => `${count}/分`,
   logsOfPeriod: "この時刻のログ",

@@ -30,13 +30,13 @@ export function setTimeZone(name: string | undefined) {
 /** Returns how far the plant's time is ahead of UTC, in milliseconds. */
 export function offsetAt(at: number) {
   // Cache by quarter of an hour, because Intl is slow and offsets change only at those times.
-  const quarter = Math.floor(at / (15 * MINUTE_MS));
-  if (!offsetCache.has(quarter) && !Number.isNaN(new Date(at).getTime())) {
+  const quarterHour = Math.floor(at / (15 * MINUTE_MS));
+  if (!offsetCache.has(quarterHour) && !Number.isNaN(new Date(at).getTime())) {
     if (offsetCache.size > 10_000) offsetCache.clear();
     const [, sign, hours = 0, minutes = 0] = /GMT(.)(\d+):(\d+)/.exec((zoneFormat ??= zoneFormatFor(zone)).format(at)) ?? [];
-    offsetCache.set(quarter, (sign === "+" ? 1 : -1) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS);
+    offsetCache.set(quarterHour, (sign === "+" ? 1 : -1) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS);
   }
-  return offsetCache.get(quarter) ?? 0;
+  return offsetCache.get(quarterHour) ?? 0;
 }
 
 /** Returns the offset as in `+09:00`. */

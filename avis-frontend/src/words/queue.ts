@@ -2,7 +2,7 @@
 export const queueInEnglish = {
   showQueue: "Show what waits",
   kanbanWaitFor: (count: string, service: string) => `${count} kanban ${count === "1" ? "waits" : "wait"} for ${service}.`,
-  longestWait: (span: string) => `The first has waited ${span}.`,
+  longestWait: (duration: string) => `The first has waited ${duration}.`,
   empty: (service: string) => `No kanban waits for ${service}.`,
   inOrder: "In order, the first at the top",
   inOrderWithoutHead: "In order, but the first ones may be missing",
@@ -16,7 +16,7 @@ export const queueInEnglish = {
   moreCopies: (copies: number) =>
     `Let it do less for each kanban, send it fewer, or run ${copies} copies with \`multiple: yes\` and \`maxInstances: ${copies}\`. With copies, kanban lose their order.`,
   lessWork: "Let it do less for each kanban, or send it fewer.",
-  catchesUp: (span: string) => `At this pace none waits in ${span}.`,
+  catchesUp: (duration: string) => `At this pace none waits in ${duration}.`,
   changeFile: "Open services.yml",
 
   bulkActionsTitle: (count: string) => `With all ${count}`,
@@ -40,7 +40,7 @@ export const queueInEnglish = {
 export const queueInJapanese: typeof queueInEnglish = {
   showQueue: "待ちの内容を見る",
   kanbanWaitFor: (count, service) => `${service} を ${count} 件が待機中`,
-  longestWait: (span) => `先頭は ${span}待っています`,
+  longestWait: (duration) => `先頭は ${duration}待っています`,
   empty: (service) => `${service} を待つかんばんはありません`,
   inOrder: "到着順 (先頭が上)",
   inOrderWithoutHead: "到着順 (先頭の数件は欠けている可能性があります)",
@@ -53,7 +53,7 @@ export const queueInJapanese: typeof queueInEnglish = {
   moreCopies: (copies) =>
     `1 件あたりの処理を軽くするか、送る件数を減らすか、\`multiple: yes\` と \`maxInstances: ${copies}\` で ${copies} 個を並列に動かしてください。並列にすると、かんばんの順序は保たれません。`,
   lessWork: "1 件あたりの処理を軽くするか、送る件数を減らしてください。",
-  catchesUp: (span) => `このペースなら ${span}後に待ちがなくなります。`,
+  catchesUp: (duration) => `このペースなら ${duration}後に待ちがなくなります。`,
   changeFile: "services.yml を開く",
 
   bulkActionsTitle: (count) => `${count} 件すべてを`,

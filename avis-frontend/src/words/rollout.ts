@@ -6,7 +6,7 @@ export const rolloutInEnglish = {
   /** Headlines. */
   none: "No roll-out is under way.",
   reached: (changed: number, total: number) => `The change has reached ${changed} of ${total} ${total === 1 ? "device" : "devices"}.`,
-  stepEndsIn: (span: string) => `This step takes at least ${span} more.`,
+  stepEndsIn: (duration: string) => `This step takes at least ${duration} more.`,
   awaitingEvidence: "AION waits for more evidence.",
   untried: "No kanban has tried the change.",
   waitsAt: (changed: number, total: number) => `It waits at ${changed} of ${total} ${total === 1 ? "device" : "devices"}.`,
@@ -27,7 +27,7 @@ export const rolloutInEnglish = {
   unaffectedCount: (count: number) => `${count} ${count === 1 ? "device" : "devices"} never had it.`,
 
   noneHelp: "A roll-out begins when you apply a services.yml that changes what workers run.",
-  since: (clock: string) => `since ${clock}`,
+  since: (time: string) => `since ${time}`,
   fromTo: (from: string, to: string) => `from ${from} to ${to}`,
   steps: "Steps",
   step: { one: "One device", tenth: "A tenth", all: "All" } satisfies Record<RolloutStepName, string>,
@@ -63,7 +63,7 @@ export const rolloutInJapanese: typeof rolloutInEnglish = {
   title: "ロールアウト",
   none: "進行中のロールアウトはありません",
   reached: (changed, total) => `${total} 台中 ${changed} 台に変更を適用中`,
-  stepEndsIn: (span) => `この段階はあと ${span}以上かかります`,
+  stepEndsIn: (duration) => `この段階はあと ${duration}以上かかります`,
   awaitingEvidence: "判定の材料を待っています",
   untried: "変更はまだかんばんで試されていません",
   waitsAt: (changed, total) => `${total} 台中 ${changed} 台で待機中`,
@@ -84,7 +84,7 @@ export const rolloutInJapanese: typeof rolloutInEnglish = {
   unaffectedCount: (count) => `${count} 台には適用していません`,
 
   noneHelp: "ワーカーの動作を変える services.yml を適用すると、ロールアウトが始まります。",
-  since: (clock) => `${clock} から`,
+  since: (time) => `${time} から`,
   fromTo: (from, to) => `${from} から ${to} まで`,
   steps: "段階",
   step: { one: "最初の 1 台", tenth: "全体の 1 割", all: "すべて" },
