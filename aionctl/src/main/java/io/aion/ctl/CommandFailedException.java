@@ -3,12 +3,12 @@ package io.aion.ctl;
 /** Aborts a command with an exit code. The message tells the user what is wrong and what to do. */
 public final class CommandFailedException extends RuntimeException {
 
-    private final ExitCode exit;
+    private final ExitCode exitCode;
     private boolean denied;
 
-    public CommandFailedException(ExitCode exit, String message) {
+    public CommandFailedException(ExitCode exitCode, String message) {
         super(message);
-        this.exit = exit;
+        this.exitCode = exitCode;
     }
 
     /** Creates a failure with {@link ExitCode#USAGE}. */
@@ -28,9 +28,9 @@ public final class CommandFailedException extends RuntimeException {
 
     /** Creates a failure for a missing or rejected authorization. */
     public static CommandFailedException denied(String message) {
-        CommandFailedException denied = new CommandFailedException(ExitCode.REFUSED, message);
-        denied.denied = true;
-        return denied;
+        CommandFailedException failure = new CommandFailedException(ExitCode.REFUSED, message);
+        failure.denied = true;
+        return failure;
     }
 
     /** Returns whether authorization failed, in which case further requests would fail too. */
@@ -38,7 +38,7 @@ public final class CommandFailedException extends RuntimeException {
         return denied;
     }
 
-    public ExitCode exit() {
-        return exit;
+    public ExitCode exitCode() {
+        return exitCode;
     }
 }

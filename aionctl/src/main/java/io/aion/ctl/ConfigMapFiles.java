@@ -36,7 +36,7 @@ public final class ConfigMapFiles {
      */
     public static void main(String[] arguments) throws IOException {
         Path file = Path.of(arguments[0]).toAbsolutePath();
-        List<String> paths = paths(file);
+        List<String> paths = listReferencedFiles(file);
         List<String> errors = new ArrayList<>(ServicesFileCheck.errorLines(file));
         paths.stream()
                 .filter(VALID_KEY_PATH.asMatchPredicate().negate())
@@ -56,9 +56,9 @@ public final class ConfigMapFiles {
      * <p>This method searches the text instead of parsing it, because only a running master can parse a services.yml
      * that also configures workers. The search may find too much, but AION ignores the files that it does not need.
      */
-    private static List<String> paths(Path file) throws IOException {
+    private static List<String> listReferencedFiles(Path file) throws IOException {
         // Strip the YAML comments, so that a file name in a comment does not count.
-        String text = new String(TextEncoding.toUtf8(Files.readAllBytes(file)), StandardCharsets.UTF_8)
+        String yamlText = new String(TextEncoding.toUtf8(Files.readAllBytes(file)), StandardCharsets.UTF_8)
                 .replaceAll("(?m)(^|\\s)#.*", "");
         Path folder = file.resolveSibling(".");
         List<String> paths = new ArrayList<>(List.of(file.getFileName().toString()));
@@ -67,14 +67,14 @@ public final class ConfigMapFiles {
                     .flatMap(NamedFiles::normalize)
                     // A file that is named after a secret probably contains that secret. Leave the file out, even if
                     // another value mentions its name.
-                    .filter(name -> !text.contains("${secret:" + name + "}") || Files.isDirectory(folder.resolve(name)))
+                    .filter(name -> !yamlText.contains("${secret:" + name + "}") || Files.isDirectory(folder.resolve(name)))
                     .sorted()
                     .toList()) {
                 // Match the whole name, but not as the value of "name:" or "targetNode:", as a secret's name, or as the
                 // start of a key or an image reference ("camera:", "camera:1.2").
                 if (Pattern.compile("(?<![\\w.-]|\\bname: |targetNode: |\\{secret:)" + Pattern.quote(name)
                                 + "(?![\\w.:@-])")
-                        .matcher(text)
+                        .matcher(yamlText)
                         .find()) {
                     FolderListing.ofUser().listRelative(folder, name).stream()
                             .map(ProgramFile::path)

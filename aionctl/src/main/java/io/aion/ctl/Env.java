@@ -33,7 +33,7 @@ public record Env(
     }
 
     /** Prints a message for the user to standard error. */
-    public void say(String text) {
+    public void printErr(String text) {
         err.println(text);
     }
 

@@ -18,11 +18,11 @@ public enum ExitCode {
     INTERRUPTED(130, "ended by Ctrl-C");
 
     private final int code;
-    private final String meaning;
+    private final String description;
 
-    ExitCode(int code, String meaning) {
+    ExitCode(int code, String description) {
         this.code = code;
-        this.meaning = meaning;
+        this.description = description;
     }
 
     public int code() {
@@ -30,7 +30,7 @@ public enum ExitCode {
     }
 
     /** Returns the description for the manual. */
-    public String meaning() {
-        return meaning;
+    public String description() {
+        return description;
     }
 }

@@ -1,6 +1,6 @@
 package io.aion.ctl;
 
-import io.aion.ctl.main.Commands;
+import io.aion.ctl.main.CommandTree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -47,7 +47,7 @@ record CommandResult(int code, String out, String err) {
                 terminal,
                 environment,
                 Clock.fixed(NOW, ZoneOffset.UTC));
-        int code = Commands.execute(env, args);
+        int code = CommandTree.execute(env, args);
         return new CommandResult(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

@@ -64,9 +64,9 @@ class CycleCommandsTest extends CommandTest {
     void topShowsEachCycleAndOnlyTheMissedOneAsTrouble() {
         Json board = JsonReader.read("{\"services\":[],\"cycles\":" + CYCLES + "}");
         String missed = "control-1 99.1% on time for 1ms, below its goal of 99.9%; longest 7.40 ms (no free core)";
-        assertThat(BoardView.lines(board, Json.NULL, Json.NULL, "", new Terminal.Size(120, 30), false))
+        assertThat(BoardView.render(board, Json.NULL, Json.NULL, "", new Terminal.Size(120, 30), false))
                 .endsWith("sensor-1 100% on time for 1ms, goal 99%; longest 0.40 ms", missed);
-        assertThat(BoardView.troubles(board, Json.NULL)).containsExactly(missed);
+        assertThat(BoardView.problems(board, Json.NULL)).containsExactly(missed);
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import io.aion.ctl.main.Commands;
+import io.aion.ctl.main.CommandTree;
 import io.aion.ctl.output.InterleavedOutput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -83,7 +83,7 @@ class LogStreamTest {
                 false,
                 Map.of("AION_URL", "http://127.0.0.1:" + aion.getAddress().getPort()),
                 Clock.systemUTC());
-        return Thread.ofPlatform().start(() -> Commands.execute(env, "logs", "watch", "-n", "1", "-f"));
+        return Thread.ofPlatform().start(() -> CommandTree.execute(env, "logs", "watch", "-n", "1", "-f"));
     }
 
     private static void end(Thread follower, HttpServer aion) throws InterruptedException {
@@ -118,14 +118,14 @@ class LogStreamTest {
     @Test
     void linesOfSeveralInstancesAreNotMixed() {
         InterleavedOutput printed = new InterleavedOutput(out);
-        InterleavedOutput.Source one = printed.source("a-1 | ");
-        InterleavedOutput.Source two = printed.source("a-2 | ");
-        one.add("x\nhalf");
-        one.add(" a line");
-        two.add("y\r");
-        two.add("\nz");
-        one.add(" and its end\n\n");
-        two.add("\n");
+        InterleavedOutput.Source one = printed.createSource("a-1 | ");
+        InterleavedOutput.Source two = printed.createSource("a-2 | ");
+        one.write("x\nhalf");
+        one.write(" a line");
+        two.write("y\r");
+        two.write("\nz");
+        one.write(" and its end\n\n");
+        two.write("\n");
         printed.endLine();
         assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo("""
             a-1 | x

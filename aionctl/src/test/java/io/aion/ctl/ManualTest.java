@@ -2,7 +2,7 @@ package io.aion.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.ctl.main.Commands;
+import io.aion.ctl.main.CommandTree;
 import io.aion.testing.Generated;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -35,7 +35,7 @@ class ManualTest {
             table.append("| ")
                     .append(exit.code())
                     .append(" | ")
-                    .append(exit.meaning())
+                    .append(exit.description())
                     .append(" |\n");
         }
         Generated.part(MANUAL, "exit codes", table.toString());
@@ -44,7 +44,7 @@ class ManualTest {
     @Test
     void itsCommandsAreTheProgramsHelp() throws IOException {
         StringBuilder help = new StringBuilder();
-        describe(Commands.line(nobody()), Commands.line(nobody()), shared(), help);
+        describe(CommandTree.build(nobody()), CommandTree.build(nobody()), shared(), help);
         Generated.part(MANUAL, "commands", help.toString());
     }
 
@@ -66,7 +66,7 @@ class ManualTest {
     /** As much of the command line as is needed must not differ from the whole. */
     @Test
     void theShortCutKnowsTheSameCommands() {
-        compare(Commands.line(nobody()));
+        compare(CommandTree.build(nobody()));
     }
 
     private static void compare(CommandLine line) {
@@ -75,7 +75,7 @@ class ManualTest {
                 .replaceFirst("^aionctl ?", "")
                 .split(" ");
         if (!words[0].isEmpty()) {
-            CommandLine found = Commands.line(nobody(), words);
+            CommandLine found = CommandTree.build(nobody(), words);
             for (String word : words) {
                 found = Objects.requireNonNull(found.getSubcommands().get(word), word);
             }
@@ -117,7 +117,7 @@ class ManualTest {
     /** Those that each command has which talks to AION, or shows something. */
     private static List<OptionSpec> shared() {
         CommandLine get =
-                Objects.requireNonNull(Commands.line(nobody()).getSubcommands().get("get"));
+                Objects.requireNonNull(CommandTree.build(nobody()).getSubcommands().get("get"));
         return Objects.requireNonNull(get.getSubcommands().get("services"))
                 .getCommandSpec()
                 .options();

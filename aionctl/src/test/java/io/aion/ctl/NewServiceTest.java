@@ -3,7 +3,7 @@ package io.aion.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.catalog.ReadyMadeCatalog;
-import io.aion.ctl.main.Commands;
+import io.aion.ctl.main.CommandTree;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.io.ByteArrayInputStream;
@@ -67,7 +67,7 @@ class NewServiceTest {
                 Clock.systemUTC());
         List<String> line = new ArrayList<>(List.of("new", "service", "--in", folder.toString()));
         line.addAll(List.of(arguments));
-        int code = Commands.execute(env, line.toArray(String[]::new));
+        int code = CommandTree.execute(env, line.toArray(String[]::new));
         return new CommandResult(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

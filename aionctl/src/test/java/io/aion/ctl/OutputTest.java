@@ -14,7 +14,7 @@ class OutputTest {
     @Test
     void jsonGoesThroughUnchanged() {
         String text = "{\"a\":[1,2.50,-3E+2,true,false,null,\"ü\\n\"],\"b\":{},\"c\":[]}";
-        assertThat(JsonWriter.line(JsonReader.read(text))).isEqualTo(text);
+        assertThat(JsonWriter.compact(JsonReader.read(text))).isEqualTo(text);
         for (String wrong : new String[] {"", "{", "[1,]", "{} {}", "{\"a\" 1}", "nul"}) {
             assertThatThrownBy(() -> JsonReader.read(wrong))
                     .as(wrong)
@@ -54,7 +54,7 @@ class OutputTest {
     @Test
     void aTableIsCutToTheWidth() {
         Table table = new Table("NAME", "N>", "REASON");
-        table.row("load-watch", "12", "exited 1, three times in 20 s");
+        table.addRow("load-watch", "12", "exited 1, three times in 20 s");
         assertThat(table.lines(30)).containsExactly("NAME         N  REASON", "load-watch  12  exited 1, thr…");
         assertThat(table.lines(1_000)).contains("load-watch  12  exited 1, three times in 20 s");
     }

@@ -7,7 +7,7 @@ import io.aion.ctl.json.JsonReader;
 import io.aion.ctl.json.JsonWriter;
 import io.aion.ctl.output.Terminal.Size;
 import io.aion.ctl.top.BoardView;
-import io.aion.ctl.top.Summary;
+import io.aion.ctl.top.TopSummary;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +40,7 @@ class TopTest {
 
     @Test
     void theViewFitsAWideTerminal() {
-        List<String> lines = BoardView.lines(json(BOARD), json(SERVICES), Json.NULL, "", new Size(120, 30), false);
+        List<String> lines = BoardView.render(json(BOARD), json(SERVICES), Json.NULL, "", new Size(120, 30), false);
         assertThat(String.join("\n", lines)).isEqualTo("""
                 12:00:01  kanban 2399  lost 0  waiting 3  dead 1  unrouted -  hop p50 0.75 ms  p99 3.00 ms
                 SERVICE  NO  STATE         IN   OUT  IN/S  OUT/S  P50 MS  P99 MS  WAITING  AGE
@@ -56,7 +56,7 @@ class TopTest {
         for (int width = 20; width < 130; width++) {
             for (int height : new int[] {5, 7, 40}) {
                 List<String> lines =
-                        BoardView.lines(json(BOARD), json(SERVICES), Json.NULL, "", new Size(width, height), false);
+                        BoardView.render(json(BOARD), json(SERVICES), Json.NULL, "", new Size(width, height), false);
                 int most = width;
                 assertThat(lines)
                         .as("%dx%d", width, height)
@@ -68,16 +68,16 @@ class TopTest {
 
     @Test
     void queuesThatTheFileNamesAreEdges() {
-        List<String> lines = BoardView.lines(json(BOARD), json(SERVICES), json(QUEUES), "", new Size(120, 30), false);
+        List<String> lines = BoardView.render(json(BOARD), json(SERVICES), json(QUEUES), "", new Size(120, 30), false);
         assertThat(String.join("\n", lines.subList(5, 7))).isEqualTo("""
                 identify -> register  by register-queue (vision), waiting 3, 1.2/s in, 1.0/s out
                 identify -> nobody  by log-queue (vision), waiting 7, unread""");
-        List<String> low = BoardView.lines(json(BOARD), json(SERVICES), json(QUEUES), "", new Size(120, 11), false);
+        List<String> low = BoardView.render(json(BOARD), json(SERVICES), json(QUEUES), "", new Size(120, 11), false);
         assertThat(low).hasSizeLessThanOrEqualTo(11).contains("… and 2 more queues");
         for (int width = 20; width < 130; width++) {
             for (int height : new int[] {5, 9, 10, 11, 12, 40}) {
                 int most = width;
-                assertThat(BoardView.lines(
+                assertThat(BoardView.render(
                                 json(BOARD), json(SERVICES), json(QUEUES), "", new Size(width, height), false))
                         .hasSizeLessThanOrEqualTo(height)
                         .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(most));
@@ -88,10 +88,10 @@ class TopTest {
     @Test
     void aFullDiskOfRabbitMqIsNamed() throws Exception {
         String alarm = "RabbitMQ takes no kanban: its disk has 812 MB free, and it needs 1000 MB";
-        assertThat(BoardView.lines(json(BOARD), json(SERVICES), Json.NULL, alarm, new Size(80, 23), false))
+        assertThat(BoardView.render(json(BOARD), json(SERVICES), Json.NULL, alarm, new Size(80, 23), false))
                 .contains(alarm);
         for (int height = 5; height < 12; height++) {
-            assertThat(BoardView.lines(json(BOARD), json(SERVICES), json(QUEUES), alarm, new Size(80, height), false))
+            assertThat(BoardView.render(json(BOARD), json(SERVICES), json(QUEUES), alarm, new Size(80, height), false))
                     .hasSizeLessThanOrEqualTo(height);
         }
         try (FakeAion aion = new FakeAion()) {
@@ -126,14 +126,14 @@ class TopTest {
 
     @Test
     void coloursSayWhatIsBad() {
-        List<String> lines = BoardView.lines(json(BOARD), json(SERVICES), Json.NULL, "", new Size(120, 30), true);
+        List<String> lines = BoardView.render(json(BOARD), json(SERVICES), Json.NULL, "", new Size(120, 30), true);
         assertThat(lines.get(4)).startsWith("\u001B[31mwatch").endsWith("\u001B[0m");
         assertThat(lines.get(2)).startsWith("sensor");
     }
 
     @Test
     void theSummaryAddsUpInstances() {
-        assertThat(JsonWriter.line(Summary.of(json(BOARD))))
+        assertThat(JsonWriter.compact(TopSummary.of(json(BOARD))))
                 .isEqualTo(
                         "{\"kanban\":2399,\"lost\":0,\"hop_p50_ms\":0.75,\"hop_p99_ms\":3,\"waiting\":3,\"dead\":1,\"unrouted\":null,"
                                 + "\"reordered\":0,\"repeated\":0,\"services\":{"

@@ -85,7 +85,7 @@ class UnhealthyCommandsTest extends CommandTest {
         Json board = JsonReader.read("""
             {"services":[{"service":"a","number":3,"waiting":800,"growingSince":"2026-01-01T10:00:00.1Z"}]}""");
 
-        assertThat(BoardView.troubles(board, services))
+        assertThat(BoardView.problems(board, services))
                 .containsExactly(
                         "a-1 running: keeps exiting",
                         "a-2 running: has handled nothing",

@@ -36,7 +36,7 @@ public final class AionApi {
     /** The response size limit. The status of 1,000 instances takes 300 KB, but lists of kanban can be far larger. */
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
-    private static final int CHUNK_CHARS = 8 << 10;
+    private static final int STREAM_BUFFER_CHARS = 8 << 10;
     private static final int UNAUTHORIZED = 401;
 
     static {
@@ -45,7 +45,7 @@ public final class AionApi {
     }
 
     private final ApiAddresses addresses;
-    private final Supplier<String> token;
+    private final Supplier<String> tokenSupplier;
     private final int timeoutMillis;
     /** Waits for slow modifying requests. Null if the normal timeout applies to them. */
     private final @Nullable SlowRequestWaiter waiter;
@@ -54,19 +54,19 @@ public final class AionApi {
      * Creates a client without connecting.
      *
      * @param addresses the base URLs of AION's services
-     * @param token supplies the API token; called only for requests that need it, which may include reads from another
+     * @param tokenSupplier supplies the API token; called only for requests that need it, which may include reads from another
      *     machine
      * @param timeoutMillis the connect and read timeout
      */
-    public AionApi(ApiAddresses addresses, Supplier<String> token, int timeoutMillis) {
-        this(addresses, token, timeoutMillis, null);
+    public AionApi(ApiAddresses addresses, Supplier<String> tokenSupplier, int timeoutMillis) {
+        this(addresses, tokenSupplier, timeoutMillis, null);
     }
 
     private AionApi(
-            ApiAddresses addresses, Supplier<String> token, int timeoutMillis, @Nullable SlowRequestWaiter waiter) {
+            ApiAddresses addresses, Supplier<String> tokenSupplier, int timeoutMillis, @Nullable SlowRequestWaiter waiter) {
         this.waiter = waiter;
         this.addresses = addresses;
-        this.token = token;
+        this.tokenSupplier = tokenSupplier;
         this.timeoutMillis = timeoutMillis;
     }
 
@@ -76,29 +76,29 @@ public final class AionApi {
      */
     public AionApi forDevice(String device) {
         // Encode "*" too, because the master would read it as "all workers".
-        String proxyUrl = addresses.broker() + "/api/workers/" + escaped(device).replace("*", "%2A");
-        return new AionApi(new ApiAddresses(proxyUrl, proxyUrl, proxyUrl), token, timeoutMillis, waiter);
+        String proxyUrl = addresses.brokerUrl() + "/api/workers/" + urlEncode(device).replace("*", "%2A");
+        return new AionApi(new ApiAddresses(proxyUrl, proxyUrl, proxyUrl), tokenSupplier, timeoutMillis, waiter);
     }
 
     /**
      * Returns a client whose modifying requests may exceed the timeout, as long as AION is alive.
      *
-     * @param say receives a note for the user when a request exceeds the timeout
+     * @param notePrinter receives a note for the user when a request exceeds the timeout
      */
-    public AionApi withLongWait(Consumer<String> say) {
-        return new AionApi(addresses, token, timeoutMillis, new SlowRequestWaiter(say, "AION is still working on it."));
+    public AionApi withLongWait(Consumer<String> notePrinter) {
+        return new AionApi(addresses, tokenSupplier, timeoutMillis, new SlowRequestWaiter(notePrinter, "AION is still working on it."));
     }
 
     /** Returns a client that shows this note during a slow request. Affects only a {@link #withLongWait} client. */
     public AionApi withWaitNote(String note) {
         return waiter == null
                 ? this
-                : new AionApi(addresses, token, timeoutMillis, new SlowRequestWaiter(waiter.say(), note));
+                : new AionApi(addresses, tokenSupplier, timeoutMillis, new SlowRequestWaiter(waiter.notePrinter(), note));
     }
 
     /** Sends a GET request, and returns the JSON response. */
     public Json get(String path) {
-        return json(getResponse(path));
+        return parseJson(getResponse(path));
     }
 
     /** Like {@link #get}, but returns {@link Json#NULL} on any failure. For optional data. */
@@ -111,31 +111,31 @@ public final class AionApi {
     }
 
     /** Sends a GET request, and returns the response even if it has an error status. */
-    public HttpAnswer getResponse(String path) {
+    public ApiResponse getResponse(String path) {
         return getResponse(path, false);
     }
 
     /** Returns the base URL of the service broker and the web page. */
-    public String url() {
-        return addresses.broker();
+    public String baseUrl() {
+        return addresses.brokerUrl();
     }
 
     /**
      * Sends a GET request, and returns the body. With {@code withToken}, the body includes the parts that require
      * authorization.
      */
-    public String text(String path, boolean withToken) {
+    public String getText(String path, boolean withToken) {
         return requireSuccess(getResponse(path, withToken)).body();
     }
 
     /** Sends a modifying request, and returns the JSON response. */
     public Json send(String method, String path, String contentType, String body) {
-        return json(exchange(method, path, contentType, body));
+        return parseJson(exchange(method, path, contentType, body));
     }
 
     /** Sends a modifying request with a JSON body, and returns the JSON response. */
     public Json send(String method, String path, Json body) {
-        return send(method, path, "application/json", JsonWriter.line(body));
+        return send(method, path, "application/json", JsonWriter.compact(body));
     }
 
     /** Sends a modifying request without a body, and returns the JSON response. */
@@ -152,7 +152,7 @@ public final class AionApi {
         try {
             InputStream in = openBody(path, follow ? 0 : timeoutMillis);
             try (Reader reader = new InputStreamReader(in, StandardCharsets.UTF_8)) {
-                char[] buffer = new char[CHUNK_CHARS];
+                char[] buffer = new char[STREAM_BUFFER_CHARS];
                 for (int read = reader.read(buffer); read >= 0; read = reader.read(buffer)) {
                     onChunk.accept(new String(buffer, 0, read));
                 }
@@ -178,13 +178,13 @@ public final class AionApi {
     }
 
     /** Percent-encodes a path segment or query value. */
-    public static String escaped(String segment) {
+    public static String urlEncode(String segment) {
         return UriText.encode(segment);
     }
 
     /** Parses a response as JSON. Throws {@link CommandFailedException} if it has an error status. */
-    public Json json(HttpAnswer answer) {
-        String body = requireSuccess(answer).body();
+    public Json parseJson(ApiResponse response) {
+        String body = requireSuccess(response).body();
         if (body.isBlank()) {
             return Json.NULL;
         }
@@ -199,12 +199,12 @@ public final class AionApi {
      * Sends a modifying request, and returns the response even if it has an error status, so that the caller can show
      * details such as the errors in a file.
      */
-    public HttpAnswer exchange(String method, String path, String contentType, String body) {
+    public ApiResponse exchange(String method, String path, String contentType, String body) {
         HttpURLConnection connection = open(method, addresses.urlFor(path), path);
         authorize(connection);
         // AION records who changed services.yml. Under sudo, report the real user instead of root.
         String user = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name", ""));
-        connection.setRequestProperty("Aion-User", escaped(user));
+        connection.setRequestProperty("Aion-User", urlEncode(user));
         connection.setRequestProperty("Aion-Client", "aionctl");
         connection.setDoOutput(true);
         if (!contentType.isEmpty()) {
@@ -223,7 +223,7 @@ public final class AionApi {
                 : waiter.await(() -> awaitResponse(path, connection), timeoutMillis, () -> isAlive(path));
     }
 
-    private HttpAnswer getResponse(String path, boolean withToken) {
+    private ApiResponse getResponse(String path, boolean withToken) {
         try {
             return readResponse(openGet(path, withToken, timeoutMillis));
         } catch (IOException e) {
@@ -231,14 +231,14 @@ public final class AionApi {
         }
     }
 
-    private HttpAnswer awaitResponse(String path, HttpURLConnection connection) {
+    private ApiResponse awaitResponse(String path, HttpURLConnection connection) {
         try {
             return readResponse(connection);
         } catch (SocketTimeoutException e) {
             throw new CommandFailedException(
                     ExitCode.UNREACHABLE,
                     "no answer from " + addresses.urlFor(path) + " in time (--timeout). "
-                            + SlowRequestWaiter.MAY_STILL_HAPPEN);
+                            + SlowRequestWaiter.OUTCOME_UNKNOWN_HINT);
         } catch (IOException e) {
             throw unreachable(addresses.urlFor(path), e);
         }
@@ -260,8 +260,8 @@ public final class AionApi {
         }
     }
 
-    private InputStream openBody(String path, int readTimeout) throws IOException {
-        HttpURLConnection connection = openGet(path, false, readTimeout);
+    private InputStream openBody(String path, int readTimeoutMillis) throws IOException {
+        HttpURLConnection connection = openGet(path, false, readTimeoutMillis);
         if (connection.getResponseCode() >= 300) {
             requireSuccess(readResponse(connection));
         }
@@ -269,9 +269,9 @@ public final class AionApi {
     }
 
     /** Sends a GET request, and repeats it with the token if the status is 401. */
-    private HttpURLConnection openGet(String path, boolean withToken, int readTimeout) throws IOException {
+    private HttpURLConnection openGet(String path, boolean withToken, int readTimeoutMillis) throws IOException {
         HttpURLConnection connection = open("GET", addresses.urlFor(path), path);
-        connection.setReadTimeout(readTimeout);
+        connection.setReadTimeout(readTimeoutMillis);
         if (withToken) {
             authorize(connection);
         }
@@ -279,11 +279,11 @@ public final class AionApi {
             return connection;
         }
         connection.disconnect();
-        return openGet(path, true, readTimeout);
+        return openGet(path, true, readTimeoutMillis);
     }
 
     private void authorize(HttpURLConnection connection) {
-        connection.setRequestProperty("Authorization", "Bearer " + token.get());
+        connection.setRequestProperty("Authorization", "Bearer " + tokenSupplier.get());
     }
 
     private HttpURLConnection open(String method, String address, String path) {
@@ -305,11 +305,11 @@ public final class AionApi {
         }
     }
 
-    private static HttpAnswer readResponse(HttpURLConnection connection) throws IOException {
+    private static ApiResponse readResponse(HttpURLConnection connection) throws IOException {
         int status = connection.getResponseCode();
         InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
         if (stream == null) {
-            return new HttpAnswer(status, "");
+            return new ApiResponse(status, "");
         }
         try (stream) {
             byte[] bytes = stream.readNBytes(MAX_RESPONSE_BYTES + 1);
@@ -317,20 +317,20 @@ public final class AionApi {
                 throw CommandFailedException.failed(
                         "AION's answer has more than " + MAX_RESPONSE_BYTES + " bytes; narrow the request");
             }
-            return new HttpAnswer(status, new String(bytes, StandardCharsets.UTF_8));
+            return new ApiResponse(status, new String(bytes, StandardCharsets.UTF_8));
         }
     }
 
-    private static HttpAnswer requireSuccess(HttpAnswer answer) {
-        if (answer.status() < 300) {
-            return answer;
+    private static ApiResponse requireSuccess(ApiResponse response) {
+        if (response.status() < 300) {
+            return response;
         }
-        String detail = answer.problem();
-        throw switch (answer.status()) {
+        String detail = response.errorMessage();
+        throw switch (response.status()) {
             case 401, 403 -> CommandFailedException.denied(detail);
             case 404, 405, 409, 410, 411, 413, 421, 422, 400 -> CommandFailedException.refused(detail);
             case 502, 503, 504 -> new CommandFailedException(ExitCode.UNREACHABLE, detail);
-            default -> CommandFailedException.failed("AION answered " + answer.status() + ": " + detail);
+            default -> CommandFailedException.failed("AION answered " + response.status() + ": " + detail);
         };
     }
 

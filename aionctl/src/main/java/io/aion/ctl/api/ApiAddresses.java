@@ -3,24 +3,24 @@ package io.aion.ctl.api;
 /**
  * The base URLs of AION's services, without a trailing slash.
  *
- * @param broker the service broker, which manages services.yml and the instances
- * @param status status-kanban, which serves the live status ({@code /api/board}) and accepts kanban to send
- * @param log kanban-replicator, which serves the kanban log
+ * @param brokerUrl the service broker, which manages services.yml and the instances
+ * @param statusUrl status-kanban, which serves the live status ({@code /api/board}) and accepts kanban to send
+ * @param logUrl kanban-replicator, which serves the kanban log
  */
-public record ApiAddresses(String broker, String status, String log) {
+public record ApiAddresses(String brokerUrl, String statusUrl, String logUrl) {
 
     public ApiAddresses {
-        broker = normalize(broker);
-        status = normalize(status);
-        log = normalize(log);
+        brokerUrl = normalize(brokerUrl);
+        statusUrl = normalize(statusUrl);
+        logUrl = normalize(logUrl);
     }
 
     /** Returns the base URL of the service that handles a path. The default is the service broker. */
     String urlFor(String path) {
         if (path.matches("/api/(board|services/[^/]+/[^/]+/kanban)([/?].*)?")) {
-            return status;
+            return statusUrl;
         }
-        return path.matches("/api/(kanban|trace)([/?].*)?") ? log : broker;
+        return path.matches("/api/(kanban|trace)([/?].*)?") ? logUrl : brokerUrl;
     }
 
     private static String normalize(String url) {

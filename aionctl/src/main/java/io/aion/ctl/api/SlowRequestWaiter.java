@@ -15,10 +15,10 @@ import java.util.function.Supplier;
  * Waits for a modifying request as long as AION is alive, up to {@link #MAX_WAIT}. AION completes such a request even
  * if the client disconnects, so a short timeout would wrongly report a failure.
  *
- * @param say prints a message for the user
+ * @param notePrinter prints a message for the user
  * @param note the message to print once if a request is slow
  */
-record SlowRequestWaiter(Consumer<String> say, String note) {
+record SlowRequestWaiter(Consumer<String> notePrinter, String note) {
 
     /**
      * The maximum wait, which {@link AionApi} sets as the request's read timeout. Copying and hashing 20 GB of models
@@ -26,26 +26,26 @@ record SlowRequestWaiter(Consumer<String> say, String note) {
      */
     static final Duration MAX_WAIT = Duration.ofMinutes(30);
 
-    static final String MAY_STILL_HAPPEN = "AION may still carry this out; look before you repeat it";
+    static final String OUTCOME_UNKNOWN_HINT = "AION may still carry this out; look before you repeat it";
 
     /**
      * Sends the request, and waits for its response.
      *
-     * @param pollMillis the interval at which {@code alive} is checked
+     * @param pollIntervalMillis the interval at which {@code isAlive} is checked
      */
-    HttpAnswer await(Supplier<HttpAnswer> call, int pollMillis, BooleanSupplier alive) {
-        FutureTask<HttpAnswer> answer = new FutureTask<>(call::get);
-        Thread.ofPlatform().daemon().start(answer);
-        for (boolean first = true; ; first = false) {
+    ApiResponse await(Supplier<ApiResponse> request, int pollIntervalMillis, BooleanSupplier isAlive) {
+        FutureTask<ApiResponse> response = new FutureTask<>(request::get);
+        Thread.ofPlatform().daemon().start(response);
+        for (boolean isFirstPoll = true; ; isFirstPoll = false) {
             try {
-                return answer.get(pollMillis, TimeUnit.MILLISECONDS);
+                return response.get(pollIntervalMillis, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                if (first) {
-                    say.accept(note);
+                if (isFirstPoll) {
+                    notePrinter.accept(note);
                 }
-                if (!alive.getAsBoolean() && !answer.isDone()) {
+                if (!isAlive.getAsBoolean() && !response.isDone()) {
                     throw new CommandFailedException(
-                            ExitCode.UNREACHABLE, "AION has ceased to answer. " + MAY_STILL_HAPPEN);
+                            ExitCode.UNREACHABLE, "AION has ceased to answer. " + OUTCOME_UNKNOWN_HINT);
                 }
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof CommandFailedException failure
@@ -53,7 +53,7 @@ record SlowRequestWaiter(Consumer<String> say, String note) {
                         : new IllegalStateException(e.getCause());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new CommandFailedException(ExitCode.INTERRUPTED, MAY_STILL_HAPPEN);
+                throw new CommandFailedException(ExitCode.INTERRUPTED, OUTCOME_UNKNOWN_HINT);
             }
         }
     }

@@ -37,29 +37,29 @@ import java.util.zip.ZipOutputStream;
  */
 public final class Backup {
 
-    static final String REDIS = "servers/redis";
-    static final String STORE = "servers/store";
+    static final String REDIS_PART = "servers/redis";
+    static final String LOG_STORE_PART = "servers/store";
 
     private final DeviceFolders device;
     private final ZipOutputStream zip;
     /** The permissions and modification time, or the link target, of each entry, by entry name. */
     private final Map<String, Json> attributes = new LinkedHashMap<>();
-    private final List<String> omitted =
+    private final List<String> omissions =
             new ArrayList<>(List.of("kanban that wait or are dead", "the files of kanban in Data, and the cache"));
 
     /** AION's release archives, which are omitted because of their size. */
-    private final Set<Path> archives;
+    private final Set<Path> releaseArchives;
 
     private Backup(DeviceFolders device, ZipOutputStream zip) throws IOException {
         this.device = device;
         this.zip = zip;
-        archives = new AppliedFiles(device).aionArchives();
-        omitted.add(
+        releaseArchives = new ServicesFileRevisions(device).releaseArchives();
+        omissions.add(
                 device.cluster().isPresent()
                         ? "Secrets, ConfigMaps, images, and the data of MariaDB and Fluentd"
                         : "what was installed or set up outside AION's folders, such as /etc/aion/environment");
-        if (!archives.isEmpty()) {
-            omitted.add("the archives of AION that aionArchives names");
+        if (!releaseArchives.isEmpty()) {
+            omissions.add("the archives of AION that aionArchives names");
         }
     }
 
@@ -75,19 +75,19 @@ public final class Backup {
             throws IOException {
         // Suppress SLF4J's warning that aionctl has no logging backend.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
-        AppliedFiles applied = new AppliedFiles(device);
-        try (ZipOutputStream zip = new ZipOutputStream(BackupFormat.encrypting(out, passphrase))) {
+        ServicesFileRevisions revisions = new ServicesFileRevisions(device);
+        try (ZipOutputStream zip = new ZipOutputStream(BackupFormat.encryptingStream(out, passphrase))) {
             // List the revisions only after the key derivation, which takes seconds. A services.yml that is applied
             // during the derivation does no harm, because nothing has been copied yet.
-            List<Path> before = applied.newestFirst();
+            List<Path> revisionsBefore = revisions.listNewestFirst();
             zip.setLevel(Deflater.BEST_SPEED);
             Backup backup = new Backup(device, zip);
             backup.addAll(withLog, now);
-            if (!before.equals(applied.newestFirst())) {
+            if (!revisionsBefore.equals(revisions.listNewestFirst())) {
                 throw CommandFailedException.refused("services.yml has changed during the backup; try again later");
             }
-            backup.addJson(BackupFormat.ATTRIBUTES, backup.attributes);
-            return backup.omitted;
+            backup.addJson(BackupFormat.ATTRIBUTES_ENTRY, backup.attributes);
+            return backup.omissions;
         }
     }
 
@@ -95,52 +95,52 @@ public final class Backup {
      * Writes the header, the Redis export, the files and, with {@code withLog}, the database file that holds the log.
      */
     private void addAll(boolean withLog, Instant now) throws IOException {
-        Optional<URI> redis = device.ownServer("redis");
-        Optional<URI> store = device.ownServer("mongodb").filter(_ -> withLog);
+        Optional<URI> redisUrl = device.ownServerUrl("redis");
+        Optional<URI> logStoreUrl = device.ownServerUrl("mongodb").filter(_ -> withLog);
         Map<String, Path> parts = new LinkedHashMap<>();
         // Add the parts in the home last. For the systemd service, a restore merges the services folder into the home's
         // config folder. Both folders may have a services.yml. The one in the home is in effect, so it must be
         // extracted last.
-        DeviceParts.select(device, omitted::add).stream()
+        BackupParts.select(device, omissions::add).stream()
                 .filter(this::isIncluded)
                 .sorted(Comparator.comparing(part -> part.startsWith(device.home())))
-                .forEach(part -> parts.put(device.name(part), part));
-        if (device.cluster().isEmpty() && Files.exists(device.settings()) && isIncluded(device.settings())) {
-            parts.put(DeviceFolders.SETTINGS, device.settings());
+                .forEach(part -> parts.put(device.entryName(part), part));
+        if (device.cluster().isEmpty() && Files.exists(device.settingsFile()) && isIncluded(device.settingsFile())) {
+            parts.put(DeviceFolders.SETTINGS_ENTRY, device.settingsFile());
         }
-        List<String> names = new ArrayList<>(parts.keySet());
-        redis.ifPresentOrElse(
-                _ -> names.add(REDIS),
-                () -> omitted.add("static kanban and the states of rules: back up your own Redis"));
-        store.ifPresentOrElse(
-                _ -> names.add(STORE),
-                () -> omitted.add(
+        List<String> partNames = new ArrayList<>(parts.keySet());
+        redisUrl.ifPresentOrElse(
+                _ -> partNames.add(REDIS_PART),
+                () -> omissions.add("static kanban and the states of rules: back up your own Redis"));
+        logStoreUrl.ifPresentOrElse(
+                _ -> partNames.add(LOG_STORE_PART),
+                () -> omissions.add(
                         device.cluster().isPresent()
                                 ? "the log (`make backup` takes it)"
                                 : withLog ? "the log: back up your own MongoDB" : "the log (--with-log takes it)"));
         addJson(
-                BackupFormat.HEADER,
+                BackupFormat.HEADER_ENTRY,
                 Map.of(
                         "version",
-                        Json.of(BackupFormat.ownVersion()),
+                        Json.of(BackupFormat.aionctlVersion()),
                         "at",
                         Json.of(now.toString()),
                         "folders",
-                        parentModes(parts.values()),
+                        parentPermissions(parts.values()),
                         "parts",
-                        new Json.Arr(names.stream().map(Json::of).toList())));
-        if (redis.isPresent()) {
-            zip.putNextEntry(new ZipEntry(REDIS + "/appendonly.aof"));
-            RedisExport.write(redis.get(), device, zip);
+                        new Json.Arr(partNames.stream().map(Json::of).toList())));
+        if (redisUrl.isPresent()) {
+            zip.putNextEntry(new ZipEntry(REDIS_PART + "/appendonly.aof"));
+            RedisExport.write(redisUrl.get(), device, zip);
         }
         for (var part : parts.entrySet()) {
             addTree(
                     part.getKey(),
                     Files.exists(part.getValue()) ? part.getValue().toRealPath() : part.getValue());
         }
-        if (store.isPresent()) {
-            try (Closeable _ = StoreHold.acquire(store.get())) {
-                add(STORE + "/store.mv", Files.newInputStream(device.path(STORE + "/store.mv")));
+        if (logStoreUrl.isPresent()) {
+            try (Closeable _ = LogStoreHold.acquire(logStoreUrl.get())) {
+                addEntry(LOG_STORE_PART + "/store.mv", Files.newInputStream(device.pathOf(LOG_STORE_PART + "/store.mv")));
             }
         }
     }
@@ -149,14 +149,14 @@ public final class Backup {
      * Returns the permissions of the folders above the parts, by entry name. Stops at a root such as {@code home/},
      * which is recognized by the trailing slash of its entry name.
      */
-    private Json parentModes(Collection<Path> parts) throws IOException {
+    private Json parentPermissions(Collection<Path> parts) throws IOException {
         Map<String, Json> modes = new LinkedHashMap<>();
         for (Path part : parts) {
             for (Path folder = DeviceFolders.parent(part);
-                    !device.name(folder).endsWith("/");
+                    !device.entryName(folder).endsWith("/");
                     folder = DeviceFolders.parent(folder)) {
                 modes.put(
-                        device.name(folder),
+                        device.entryName(folder),
                         Json.of(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder))));
             }
         }
@@ -172,42 +172,42 @@ public final class Backup {
         if (Files.exists(path)
                 && !Files.isReadable(path)
                 && !path.startsWith(device.home().resolve("Data"))) {
-            omitted.add(path + ", which AION's user may not read");
+            omissions.add(path + ", which AION's user may not read");
             return false;
         }
-        return !archives.contains(path) && !DeviceParts.isExcluded(path);
+        return !releaseArchives.contains(path) && !BackupParts.isExcluded(path);
     }
 
     private void addTree(String name, Path path) throws IOException {
         try {
-            PosixFileAttributes file = Files.readAttributes(path, PosixFileAttributes.class, NOFOLLOW_LINKS);
-            if (file.isOther()) {
+            PosixFileAttributes fileAttributes = Files.readAttributes(path, PosixFileAttributes.class, NOFOLLOW_LINKS);
+            if (fileAttributes.isOther()) {
                 return;
             }
-            if (file.isSymbolicLink()) {
+            if (fileAttributes.isSymbolicLink()) {
                 addLink(name, path);
                 return;
             }
-            if (file.isDirectory()) {
-                add(name + "/", InputStream.nullInputStream());
-                for (Path entry : DeviceFolders.entries(path)) {
+            if (fileAttributes.isDirectory()) {
+                addEntry(name + "/", InputStream.nullInputStream());
+                for (Path entry : DeviceFolders.listSorted(path)) {
                     if (isIncluded(entry)) {
                         addTree(name + "/" + entry.getFileName(), entry);
                     }
                 }
             } else {
-                add(
+                addEntry(
                         name,
                         SqliteCopy.isDatabase(path)
-                                ? SqliteCopy.open(path, device.home())
+                                ? SqliteCopy.openSnapshot(path, device.home())
                                 : Files.newInputStream(path));
             }
             attributes.put(
                     name,
                     new Json.Obj(Map.of(
-                            "mode", Json.of(PosixFilePermissions.toString(file.permissions())),
+                            "mode", Json.of(PosixFilePermissions.toString(fileAttributes.permissions())),
                             "modified",
-                                    Json.of(file.lastModifiedTime().toInstant().toString()))));
+                                    Json.of(fileAttributes.lastModifiedTime().toInstant().toString()))));
         } catch (NoSuchFileException e) {
             // AION is running, so its temporary files may disappear.
             if (Files.exists(path)) {
@@ -221,16 +221,16 @@ public final class Backup {
         Path target = Files.readSymbolicLink(link);
         attributes.put(name, new Json.Obj(Map.of("link", Json.of(target.toString()))));
         Path resolved = link.resolveSibling(target).normalize();
-        if (Stream.of(device.home(), device.services(), Path.of("/usr")).noneMatch(resolved::startsWith)) {
-            omitted.add(resolved + ", to which " + link + " links");
+        if (Stream.of(device.home(), device.servicesDir(), Path.of("/usr")).noneMatch(resolved::startsWith)) {
+            omissions.add(resolved + ", to which " + link + " links");
         }
     }
 
     private void addJson(String name, Map<String, Json> fields) throws IOException {
-        add(name, new ByteArrayInputStream(JsonWriter.line(new Json.Obj(fields)).getBytes(UTF_8)));
+        addEntry(name, new ByteArrayInputStream(JsonWriter.compact(new Json.Obj(fields)).getBytes(UTF_8)));
     }
 
-    private void add(String name, InputStream content) throws IOException {
+    private void addEntry(String name, InputStream content) throws IOException {
         try (content) {
             zip.putNextEntry(new ZipEntry(name));
             content.transferTo(zip);

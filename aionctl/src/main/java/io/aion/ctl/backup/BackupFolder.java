@@ -15,29 +15,29 @@ import java.time.Instant;
 public final class BackupFolder {
 
     static final String SUFFIX = ".aion-backup";
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final String PARTIAL_SUFFIX = SUFFIX + ".partial";
 
     private final Path folder;
-    private final String prefix;
+    private final String fileNamePrefix;
 
     /** Writes a backup, and returns a note for the user. */
-    public interface Content {
+    public interface BackupContent {
         String writeTo(OutputStream out) throws IOException;
     }
 
     /**
      * Creates a view of one device's backups in a folder.
      *
-     * @param device the device's name including its id, with which each file name starts
+     * @param deviceName the device's name including its id, with which each file name starts
      */
-    public BackupFolder(Path folder, String device) {
+    public BackupFolder(Path folder, String deviceName) {
         this.folder = folder;
-        prefix = (device + "-").replaceAll("[^\\w.-]", "_");
+        fileNamePrefix = (deviceName + "-").replaceAll("[^\\w.-]", "_");
     }
 
     /** Writes a file atomically and durably, readable only by its owner. Returns the content's note. */
-    public String write(Path file, Content content) throws IOException {
+    public String write(Path file, BackupContent content) throws IOException {
         Path partial = Files.createTempFile(folder, "." + file.getFileName(), PARTIAL_SUFFIX);
         partial.toFile().deleteOnExit();
         try {
@@ -55,13 +55,13 @@ public final class BackupFolder {
      * Writes the content. Starts over if a new services.yml was applied during the backup, which the content reports as
      * {@link ExitCode#REFUSED}.
      */
-    private static String writeWithRetry(Path file, Content content) throws IOException {
+    private static String writeWithRetry(Path file, BackupContent content) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try (OutputStream out =
                     Files.newOutputStream(file, LinkOption.NOFOLLOW_LINKS, StandardOpenOption.TRUNCATE_EXISTING)) {
                 return content.writeTo(out);
             } catch (CommandFailedException e) {
-                if (e.exit() != ExitCode.REFUSED || attempt == ATTEMPTS) {
+                if (e.exitCode() != ExitCode.REFUSED || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -69,21 +69,21 @@ public final class BackupFolder {
     }
 
     /** Returns the path for a backup made at the given time. */
-    public Path file(Instant now) {
-        return folder.resolve(prefix + BackupFormat.stamp(now) + SUFFIX);
+    public Path pathFor(Instant now) {
+        return folder.resolve(fileNamePrefix + BackupFormat.formatTimestamp(now) + SUFFIX);
     }
 
     /**
-     * Deletes partial files, and old backups until {@code count} remain. Always keeps {@code written}, even if a wrong
+     * Deletes partial files, and old backups until {@code keepCount} remain. Always keeps {@code latestBackup}, even if a wrong
      * clock makes it look old.
      */
-    public void prune(int count, Path written) throws IOException {
+    public void prune(int keepCount, Path latestBackup) throws IOException {
         // Start at 1 to count the latest backup.
-        int kept = 1;
-        for (Path file : DeviceFolders.entries(folder).reversed()) {
+        int backupCount = 1;
+        for (Path file : DeviceFolders.listSorted(folder).reversed()) {
             String name = file.getFileName().toString();
-            boolean isOtherBackup = name.startsWith(prefix) && name.endsWith(SUFFIX) && !file.equals(written);
-            if ((isOtherBackup && ++kept > count) || (name.startsWith("." + prefix) && name.endsWith(PARTIAL_SUFFIX))) {
+            boolean isOtherBackup = name.startsWith(fileNamePrefix) && name.endsWith(SUFFIX) && !file.equals(latestBackup);
+            if ((isOtherBackup && ++backupCount > keepCount) || (name.startsWith("." + fileNamePrefix) && name.endsWith(PARTIAL_SUFFIX))) {
                 Files.delete(file);
             }
         }

@@ -30,22 +30,22 @@ import javax.crypto.spec.PBEKeySpec;
 final class BackupFormat {
 
     /** The version line. Increase its number when a change of format keeps an older AION from restoring a backup. */
-    private static final byte[] FIRST_LINE = "AION backup 1\n".getBytes(UTF_8);
+    private static final byte[] VERSION_LINE = "AION backup 1\n".getBytes(UTF_8);
 
     /**
      * The first ZIP entry. It holds AION's {@code version}, the backup's time ({@code at}), the top-level files and
      * folders in the backup ({@code parts}), and the permissions of their parent {@code folders}.
      */
-    static final String HEADER = "backup.json";
+    static final String HEADER_ENTRY = "backup.json";
 
     /**
      * The last entry: each file's {@code mode} and {@code modified} time, or its {@code link} target. Java's ZIP
      * streams can't carry all of these.
      */
-    static final String ATTRIBUTES = "files.json";
+    static final String ATTRIBUTES_ENTRY = "files.json";
 
     /** The number that OWASP recommends. */
-    private static final int ITERATIONS = 600_000;
+    private static final int PBKDF2_ITERATIONS = 600_000;
 
     private static final int SALT_BYTES = 16;
     private static final int KEY_BYTES = 32;
@@ -53,29 +53,29 @@ final class BackupFormat {
 
     private BackupFormat() {}
 
-    static OutputStream encrypting(OutputStream file, String passphrase) throws IOException {
+    static OutputStream encryptingStream(OutputStream file, String passphrase) throws IOException {
         byte[] salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
-        file.write(FIRST_LINE);
+        file.write(VERSION_LINE);
         file.write(salt);
         try {
-            return cipher(passphrase, salt).newEncryptingStream(file, FIRST_LINE);
+            return cipher(passphrase, salt).newEncryptingStream(file, VERSION_LINE);
         } catch (GeneralSecurityException e) {
             throw new IOException("this Java can't encrypt: " + e.getMessage(), e);
         }
     }
 
-    static InputStream decrypting(InputStream file, String passphrase) throws IOException {
-        byte[] first = file.readNBytes(FIRST_LINE.length);
-        if (!Arrays.equals(first, FIRST_LINE)) {
-            throw refused(
-                    new String(first, UTF_8).startsWith("AION backup ")
+    static InputStream decryptingStream(InputStream file, String passphrase) throws IOException {
+        byte[] firstLine = file.readNBytes(VERSION_LINE.length);
+        if (!Arrays.equals(firstLine, VERSION_LINE)) {
+            throw invalidBackup(
+                    new String(firstLine, UTF_8).startsWith("AION backup ")
                             ? "the backup is of a newer AION, which you must install first"
                             : "the file is not of `aionctl backup`");
         }
         try {
             return cipher(passphrase, Arrays.copyOf(file.readNBytes(SALT_BYTES), SALT_BYTES))
-                    .newDecryptingStream(file, FIRST_LINE);
+                    .newDecryptingStream(file, VERSION_LINE);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java can't decrypt", e);
         }
@@ -85,27 +85,27 @@ final class BackupFormat {
         // Normalize, because another keyboard may produce different code points for the same letter.
         char[] chars = Normalizer.normalize(passphrase, Normalizer.Form.NFC).toCharArray();
         byte[] key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                .generateSecret(new PBEKeySpec(chars, salt, ITERATIONS, KEY_BYTES * Byte.SIZE))
+                .generateSecret(new PBEKeySpec(chars, salt, PBKDF2_ITERATIONS, KEY_BYTES * Byte.SIZE))
                 .getEncoded();
         return new AesGcmHkdfStreaming(key, "HmacSha256", KEY_BYTES, SEGMENT_BYTES, 0);
     }
 
-    static CommandFailedException refused(String reason) {
+    static CommandFailedException invalidBackup(String reason) {
         return new CommandFailedException(ExitCode.WRONG_FILE, reason + "; nothing was changed");
     }
 
     /** Returns aionctl's version, such as {@code 1.2.0}, or an empty string if it does not run from a jar. */
-    static String ownVersion() {
+    static String aionctlVersion() {
         return Optional.ofNullable(BackupFormat.class.getPackage().getImplementationVersion())
                 .orElse("");
     }
 
-    static boolean isNewer(String version) {
-        return !ownVersion().isEmpty() && Arrays.compare(numbers(version), numbers(ownVersion())) > 0;
+    static boolean isNewerThanAionctl(String version) {
+        return !aionctlVersion().isEmpty() && Arrays.compare(versionNumbers(version), versionNumbers(aionctlVersion())) > 0;
     }
 
     /** Returns the major, minor and patch number of a version. */
-    private static long[] numbers(String version) {
+    private static long[] versionNumbers(String version) {
         return Pattern.compile("\\d+")
                 .matcher(version)
                 .results()
@@ -115,7 +115,7 @@ final class BackupFormat {
     }
 
     /** Formats a time for use in a file name. */
-    static String stamp(Instant time) {
+    static String formatTimestamp(Instant time) {
         return DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").format(time.atOffset(ZoneOffset.UTC));
     }
 

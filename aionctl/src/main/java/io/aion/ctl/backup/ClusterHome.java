@@ -19,12 +19,12 @@ final class ClusterHome {
 
     private ClusterHome() {}
 
-    static void prepare(Path home, List<Path> restored) throws IOException {
+    static void prepare(Path home, List<Path> restoredParts) throws IOException {
         // Pods mount these folders. If one were missing, the kubelet would create it with root as its owner.
         for (String name : List.of("config", "audit", "avis", "devices", "notices", "programs", "web")) {
-            Files.createDirectories(home.resolve(name), Restore.PRIVATE_FOLDER);
+            Files.createDirectories(home.resolve(name), Restore.PRIVATE_FOLDER_MODE);
         }
-        for (Path part : restored) {
+        for (Path part : restoredParts) {
             if (Files.exists(part)
                     && Stream.of("config", "Data").map(home::resolve).anyMatch(part::startsWith)) {
                 try (Stream<Path> files = Files.walk(part)) {

@@ -31,22 +31,22 @@ final class RedisExport {
     private static final Duration POD_CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
     private final Jedis redis;
-    private final RedisCommands out;
+    private final RedisCommandWriter writer;
 
     private interface PageHandler {
-        void accept(List<String> words) throws IOException;
+        void accept(List<String> items) throws IOException;
     }
 
-    private RedisExport(Jedis redis, RedisCommands out) {
+    private RedisExport(Jedis redis, RedisCommandWriter writer) {
         this.redis = redis;
-        this.out = out;
+        this.writer = writer;
     }
 
-    static void write(URI redis, DeviceFolders device, OutputStream file) throws IOException {
+    static void write(URI redisUrl, DeviceFolders device, OutputStream file) throws IOException {
         OutputStream buffered = new BufferedOutputStream(file);
-        try (Jedis jedis = connect(redis, device.cluster().isPresent() ? POD_CONNECT_TIMEOUT : Duration.ZERO)) {
+        try (Jedis jedis = connect(redisUrl, device.cluster().isPresent() ? POD_CONNECT_TIMEOUT : Duration.ZERO)) {
             RedisExport export = new RedisExport(
-                    jedis, new RedisCommands(buffered, device.namespace(), DeviceFolders.DEFAULT_NAMESPACE));
+                    jedis, new RedisCommandWriter(buffered, device.namespace(), DeviceFolders.DEFAULT_NAMESPACE));
             export.exportUserKeys();
             export.exportAionKeys();
         } catch (JedisException e) {
@@ -57,13 +57,13 @@ final class RedisExport {
         buffered.flush();
     }
 
-    private static Jedis connect(URI redis, Duration timeout) {
-        long start = System.nanoTime();
+    private static Jedis connect(URI redisUrl, Duration retryPeriod) {
+        long startNanos = System.nanoTime();
         while (true) {
             try {
-                return new Jedis(redis, TIMEOUT_MILLIS);
+                return new Jedis(redisUrl, TIMEOUT_MILLIS);
             } catch (JedisConnectionException e) {
-                if (System.nanoTime() - start >= timeout.toNanos()) {
+                if (System.nanoTime() - startNanos >= retryPeriod.toNanos()) {
                     throw e;
                 }
                 LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
@@ -76,11 +76,11 @@ final class RedisExport {
      * cached data. {@code PTTL} returns -1 for a key without an expiry.
      */
     private void exportUserKeys() throws IOException {
-        select("0");
+        selectDatabase("0");
         scan(List.of("SCAN"), keys -> {
             for (String key : keys) {
                 if (!key.startsWith("aion:{") && (long) send("PTTL", key) == -1) {
-                    addKey(key);
+                    exportKey(key);
                 }
             }
         });
@@ -88,94 +88,94 @@ final class RedisExport {
 
     /** Exports database 1, which holds AION's own state. */
     private void exportAionKeys() throws IOException {
-        select("1");
-        List<String> rules = new ArrayList<>();
+        selectDatabase("1");
+        List<String> ruleKeys = new ArrayList<>();
         scan(List.of("SCAN"), keys -> {
             for (String key : keys) {
-                if (key.startsWith("aion:{rules:") && type(key).equals("hash")) {
-                    rules.add(key);
+                if (key.startsWith("aion:{rules:") && typeOf(key).equals("hash")) {
+                    ruleKeys.add(key);
                 } else {
-                    addKey(key);
+                    exportKey(key);
                 }
             }
         });
         // Rules that feed each other save their states together. Read all states in one transaction, so that they
         // match.
         send("MULTI");
-        rules.forEach(key -> send("HGETALL", key));
+        ruleKeys.forEach(key -> send("HGETALL", key));
         List<?> states = (List<?>) send("EXEC");
-        for (int i = 0; i < rules.size(); i++) {
-            add("HSET", rules.get(i), flatten(states.get(i)));
-            addExpiry(rules.get(i));
+        for (int i = 0; i < ruleKeys.size(); i++) {
+            writeCommand("HSET", ruleKeys.get(i), flatten(states.get(i)));
+            exportExpiry(ruleKeys.get(i));
         }
     }
 
-    private void addKey(String key) throws IOException {
+    private void exportKey(String key) throws IOException {
         // SCAN may return a key twice. The DEL keeps a second export from duplicating the key's items.
-        out.add("DEL", key, List.of());
-        switch (type(key)) {
+        writer.writeCommand("DEL", key, List.of());
+        switch (typeOf(key)) {
             case "none" -> {}
-            case "string" -> add("SET", key, flatten(send("MGET", key)));
+            case "string" -> writeCommand("SET", key, flatten(send("MGET", key)));
             // Read the list at once, because a concurrent push or pop would shift the pages.
-            case "list" -> add("RPUSH", key, flatten(send("LRANGE", key, "0", "-1")));
-            case "set" -> scan(List.of("SSCAN", key), members -> add("SADD", key, members));
-            case "hash" -> scan(List.of("HSCAN", key), fields -> add("HSET", key, fields));
+            case "list" -> writeCommand("RPUSH", key, flatten(send("LRANGE", key, "0", "-1")));
+            case "set" -> scan(List.of("SSCAN", key), members -> writeCommand("SADD", key, members));
+            case "hash" -> scan(List.of("HSCAN", key), fields -> writeCommand("HSET", key, fields));
             // ZSCAN returns pairs of member and score, but ZADD expects the score first.
-            case "zset" -> scan(List.of("ZSCAN", key), scores -> add("ZADD", key, scores.reversed()));
-            case "stream" -> addStream(key);
-            case String other ->
+            case "zset" -> scan(List.of("ZSCAN", key), scores -> writeCommand("ZADD", key, scores.reversed()));
+            case "stream" -> exportStream(key);
+            case String otherType ->
                 throw new IOException(
-                        "Redis's key " + key + " is a " + other + ", which a backup can't hold; give it an expiry");
+                        "Redis's key " + key + " is a " + otherType + ", which a backup can't hold; give it an expiry");
         }
-        addExpiry(key);
+        exportExpiry(key);
     }
 
     /**
      * Exports a stream in pages. In Redis's range syntax, {@code -} is the first entry, {@code +} is the last, and
      * {@code (ID} starts after that id.
      */
-    private void addStream(String key) throws IOException {
+    private void exportStream(String key) throws IOException {
         String from = "-";
         while (send("XRANGE", key, from, "+", "COUNT", PAGE_SIZE) instanceof List<?> entries && !entries.isEmpty()) {
             for (Object entry : entries) {
                 List<String> idAndFields = flatten(entry);
-                add("XADD", key, idAndFields);
+                writeCommand("XADD", key, idAndFields);
                 from = "(" + idAndFields.getFirst();
             }
         }
     }
 
-    private void addExpiry(String key) throws IOException {
+    private void exportExpiry(String key) throws IOException {
         long ttlMillis = (long) send("PTTL", key);
         if (ttlMillis >= 0) {
-            add("PEXPIREAT", key, List.of(Long.toString(System.currentTimeMillis() + ttlMillis)));
+            writeCommand("PEXPIREAT", key, List.of(Long.toString(System.currentTimeMillis() + ttlMillis)));
         }
     }
 
     /** Writes a command unless it has no values, as happens with an empty page or a key that was just deleted. */
-    private void add(String command, String key, List<String> values) throws IOException {
+    private void writeCommand(String command, String key, List<String> values) throws IOException {
         if (!values.isEmpty()) {
-            out.add(command, key, values);
+            writer.writeCommand(command, key, values);
         }
     }
 
-    private void select(String database) throws IOException {
+    private void selectDatabase(String database) throws IOException {
         send("SELECT", database);
-        out.add("SELECT", database, List.of());
+        writer.writeCommand("SELECT", database, List.of());
     }
 
     /** Repeats a SCAN-style command, and passes each page to the handler. The cursor 0 marks both start and end. */
-    private void scan(List<String> command, PageHandler page) throws IOException {
+    private void scan(List<String> command, PageHandler handler) throws IOException {
         String cursor = "0";
         do {
             List<String> reply = flatten(send(Stream.concat(command.stream(), Stream.of(cursor, "COUNT", PAGE_SIZE))
                     .toArray(String[]::new)));
             cursor = reply.getFirst();
-            page.accept(reply.subList(1, reply.size()));
+            handler.accept(reply.subList(1, reply.size()));
         } while (!cursor.equals("0"));
     }
 
-    private String type(String key) {
+    private String typeOf(String key) {
         return flatten(send("TYPE", key)).getFirst();
     }
 
@@ -190,8 +190,8 @@ final class RedisExport {
     private static List<String> flatten(Object reply) {
         return switch (reply) {
             case byte[] word -> List.of(new String(word, ISO_8859_1));
-            case List<?> all ->
-                all.stream().flatMap(one -> flatten(one).stream()).toList();
+            case List<?> items ->
+                items.stream().flatMap(item -> flatten(item).stream()).toList();
             case null -> List.of();
             default -> throw new JedisException("It answers " + reply);
         };

@@ -34,7 +34,7 @@ import java.util.zip.ZipInputStream;
  */
 public final class Restore {
 
-    static final FileAttribute<?> PRIVATE_FOLDER =
+    static final FileAttribute<?> PRIVATE_FOLDER_MODE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path file;
@@ -45,7 +45,7 @@ public final class Restore {
 
     private Json header = Json.NULL;
     private Json attributes = Json.NULL;
-    private long bytes;
+    private long unpackedBytes;
 
     private interface EntryReader {
         void read(String name, InputStream content) throws IOException;
@@ -65,12 +65,12 @@ public final class Restore {
     public static Restore verify(Path file, String passphrase, DeviceFolders device) {
         Restore restore = new Restore(file, passphrase, device);
         try {
-            restore.readAll(restore::check);
+            restore.readEntries(restore::verifyEntry);
             if (restore.header.isNull() || restore.attributes.isNull()) {
                 throw new IOException("it is incomplete");
             }
         } catch (IOException e) {
-            throw BackupFormat.refused(
+            throw BackupFormat.invalidBackup(
                     restore.header.isNull()
                             ? "the passphrase is wrong, or the file is damaged"
                             : "the file is damaged or cut off, so take another backup");
@@ -78,7 +78,7 @@ public final class Restore {
         return restore;
     }
 
-    public Instant madeAt() {
+    public Instant createdAt() {
         return Instant.parse(header.text("at"));
     }
 
@@ -90,12 +90,12 @@ public final class Restore {
      */
     public List<Path> apply(Instant now) throws IOException {
         checkPreconditions();
-        Files.createDirectories(device.servers(), PRIVATE_FOLDER);
-        Path unfinished = Files.writeString(device.servers().resolve("restore-unfinished"), "");
-        BackupFormat.sync(device.servers());
-        List<Path> replaced = renameExisting(DeviceParts.REPLACED + BackupFormat.stamp(now));
+        Files.createDirectories(device.serversDir(), PRIVATE_FOLDER_MODE);
+        Path unfinishedMarker = Files.writeString(device.serversDir().resolve("restore-unfinished"), "");
+        BackupFormat.sync(device.serversDir());
+        List<Path> replaced = moveExistingAside(BackupParts.REPLACED_MARKER + BackupFormat.formatTimestamp(now));
         createParents();
-        readAll(this::extract);
+        readEntries(this::extract);
         // Create links only now, so that no file is extracted through one. Each folder is listed after its content, so
         // its time and permissions are set last.
         for (var entry : attributes.fields().entrySet()) {
@@ -103,17 +103,17 @@ public final class Restore {
         }
         if (device.cluster().isPresent()) {
             ClusterHome.prepare(device.home(), parts);
-        } else if (parts.contains(device.path(Backup.REDIS))) {
+        } else if (parts.contains(device.pathOf(Backup.REDIS_PART))) {
             // The file "provider" records where each server comes from, with Redis under the key "servers". Select the
             // Redis of the system's packages, because a Redis in a container would not read the restored folder.
-            Path provider = device.servers().resolve("provider");
-            String others =
-                    Files.exists(provider) ? Files.readString(provider).replaceAll("(?m)^servers=.*\n", "") : "";
-            Files.writeString(provider, others + "servers=packages\n");
+            Path providerFile = device.serversDir().resolve("provider");
+            String otherLines =
+                    Files.exists(providerFile) ? Files.readString(providerFile).replaceAll("(?m)^servers=.*\n", "") : "";
+            Files.writeString(providerFile, otherLines + "servers=packages\n");
         }
         // Sync whole file systems instead of single files, because a program may have tens of thousands of files.
-        Stream<String> written = parts.stream().filter(Files::exists).map(Path::toString);
-        if (new ProcessBuilder(Stream.concat(Stream.of("sync", "-f"), written).toList())
+        Stream<String> restoredPaths = parts.stream().filter(Files::exists).map(Path::toString);
+        if (new ProcessBuilder(Stream.concat(Stream.of("sync", "-f"), restoredPaths).toList())
                         .start()
                         .onExit()
                         .join()
@@ -121,47 +121,47 @@ public final class Restore {
                 != 0) {
             throw new IOException("the disk did not take all files");
         }
-        Files.delete(unfinished);
-        BackupFormat.sync(device.servers());
+        Files.delete(unfinishedMarker);
+        BackupFormat.sync(device.serversDir());
         return replaced;
     }
 
-    private void readAll(EntryReader reader) throws IOException {
+    private void readEntries(EntryReader reader) throws IOException {
         try (InputStream in = Files.newInputStream(file);
-                InputStream plain = BackupFormat.decrypting(in, passphrase);
-                ZipInputStream zip = new ZipInputStream(plain)) {
+                InputStream decrypted = BackupFormat.decryptingStream(in, passphrase);
+                ZipInputStream zip = new ZipInputStream(decrypted)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 reader.read(entry.getName(), zip);
             }
             // Read to the end, so that the decryption also authenticates the bytes after the last entry.
-            plain.transferTo(OutputStream.nullOutputStream());
+            decrypted.transferTo(OutputStream.nullOutputStream());
         }
     }
 
-    private void check(String name, InputStream content) throws IOException {
+    private void verifyEntry(String name, InputStream content) throws IOException {
         switch (name) {
-            case BackupFormat.HEADER -> {
+            case BackupFormat.HEADER_ENTRY -> {
                 header = JsonReader.read(new String(content.readAllBytes(), UTF_8));
                 String version = header.text("version");
-                if (BackupFormat.isNewer(version)) {
-                    throw BackupFormat.refused(
+                if (BackupFormat.isNewerThanAionctl(version)) {
+                    throw BackupFormat.invalidBackup(
                             "the backup is of the newer AION " + version + ", which you must install first");
                 }
                 for (Json part : header.items("parts")) {
-                    parts.add(device.path(part.text()));
+                    parts.add(device.pathOf(part.text()));
                 }
             }
-            case BackupFormat.ATTRIBUTES -> attributes = JsonReader.read(new String(content.readAllBytes(), UTF_8));
+            case BackupFormat.ATTRIBUTES_ENTRY -> attributes = JsonReader.read(new String(content.readAllBytes(), UTF_8));
             default -> {
                 // Called only for validation: it throws if the entry is outside all parts.
                 targetPath(name);
-                bytes += content.transferTo(OutputStream.nullOutputStream());
+                unpackedBytes += content.transferTo(OutputStream.nullOutputStream());
             }
         }
     }
 
     private Path targetPath(String name) throws IOException {
-        Path path = device.path(name.replaceFirst("/$", ""));
+        Path path = device.pathOf(name.replaceFirst("/$", ""));
         if (parts.stream().noneMatch(path::startsWith)) {
             throw new IOException(name + " belongs to none of its parts");
         }
@@ -170,7 +170,7 @@ public final class Restore {
 
     private void checkPreconditions() throws IOException {
         Set<String> problems = new TreeSet<>();
-        for (Path pidFile : DeviceFolders.entries(device.servers().resolve("run"))) {
+        for (Path pidFile : DeviceFolders.listSorted(device.serversDir().resolve("run"))) {
             if (pidFile.toString().endsWith(".pid") && isRunning(pidFile)) {
                 problems.add("AION runs here. End it first: sudo systemctl stop aion, or Ctrl-C for `aion run`");
             }
@@ -183,8 +183,8 @@ public final class Restore {
                         "the user " + user + " can't write " + folder + ": sudo install -d -o " + user + " " + folder);
             }
         }
-        if (Files.getFileStore(existingAncestor(device.home())).getUsableSpace() < bytes) {
-            problems.add("the disk of " + device.home() + " needs " + Sizes.of((double) bytes) + " free");
+        if (Files.getFileStore(existingAncestor(device.home())).getUsableSpace() < unpackedBytes) {
+            problems.add("the disk of " + device.home() + " needs " + Sizes.format((double) unpackedBytes) + " free");
         }
         if (!problems.isEmpty()) {
             throw CommandFailedException.refused("nothing was changed:\n  " + String.join("\n  ", problems));
@@ -194,9 +194,9 @@ public final class Restore {
     /** Returns whether the process in a pid file is running. The file contains its pid and start time. */
     private static boolean isRunning(Path pidFile) {
         try {
-            String[] process = Files.readString(pidFile).strip().split(" ", 2);
-            return process.length == 2
-                    && Files.readString(Path.of("/proc", process[0], "stat")).contains(" " + process[1] + " ");
+            String[] pidAndStartTime = Files.readString(pidFile).strip().split(" ", 2);
+            return pidAndStartTime.length == 2
+                    && Files.readString(Path.of("/proc", pidAndStartTime[0], "stat")).contains(" " + pidAndStartTime[1] + " ");
         } catch (IOException e) {
             return false;
         }
@@ -213,15 +213,15 @@ public final class Restore {
      * aside the parts of this home that the backup lacks, so that this machine's own key and state do not mix with the
      * restored ones.
      */
-    private List<Path> renameExisting(String suffix) throws IOException {
-        Set<Path> old = new TreeSet<>(parts);
-        old.addAll(DeviceParts.inHome(device.home()));
+    private List<Path> moveExistingAside(String suffix) throws IOException {
+        Set<Path> oldParts = new TreeSet<>(parts);
+        oldParts.addAll(BackupParts.partsInHome(device.home()));
         List<Path> renamed = new ArrayList<>();
-        for (Path part : old) {
-            for (String companion :
-                    Stream.concat(Stream.of(""), SqliteCopy.COMPANIONS.stream()).toList()) {
-                if (Files.exists(Path.of(part + companion), NOFOLLOW_LINKS)) {
-                    renamed.add(Files.move(Path.of(part + companion), Path.of(part + suffix + companion)));
+        for (Path part : oldParts) {
+            for (String fileSuffix :
+                    Stream.concat(Stream.of(""), SqliteCopy.AUXILIARY_SUFFIXES.stream()).toList()) {
+                if (Files.exists(Path.of(part + fileSuffix), NOFOLLOW_LINKS)) {
+                    renamed.add(Files.move(Path.of(part + fileSuffix), Path.of(part + suffix + fileSuffix)));
                 }
             }
         }
@@ -231,43 +231,43 @@ public final class Restore {
     /** Creates missing parent folders with their original permissions, regardless of the umask. */
     private void createParents() throws IOException {
         for (var entry : new TreeMap<>(header.at("folders").fields()).entrySet()) {
-            Path folder = device.path(entry.getKey());
+            Path folder = device.pathOf(entry.getKey());
             if (!Files.exists(folder) && parts.stream().anyMatch(part -> part.startsWith(folder))) {
                 // The folder may have had another owner. The new owner needs full access to restore into it.
                 String mode = "rwx" + entry.getValue().text().substring(3);
                 Files.setPosixFilePermissions(
-                        Files.createDirectories(folder, PRIVATE_FOLDER), PosixFilePermissions.fromString(mode));
+                        Files.createDirectories(folder, PRIVATE_FOLDER_MODE), PosixFilePermissions.fromString(mode));
             }
         }
     }
 
     private void extract(String name, InputStream content) throws IOException {
-        if (name.equals(BackupFormat.HEADER) || name.equals(BackupFormat.ATTRIBUTES)) {
+        if (name.equals(BackupFormat.HEADER_ENTRY) || name.equals(BackupFormat.ATTRIBUTES_ENTRY)) {
             return;
         }
         Path path = targetPath(name);
         if (name.endsWith("/")) {
-            Files.createDirectories(path, PRIVATE_FOLDER);
+            Files.createDirectories(path, PRIVATE_FOLDER_MODE);
             return;
         }
-        Files.createDirectories(DeviceFolders.parent(path), PRIVATE_FOLDER);
+        Files.createDirectories(DeviceFolders.parent(path), PRIVATE_FOLDER_MODE);
         Files.deleteIfExists(path);
         Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(path))) {
-            if (name.startsWith(Backup.REDIS + "/")) {
-                new RedisCommands(out, DeviceFolders.DEFAULT_NAMESPACE, device.namespace()).addAll(content);
+            if (name.startsWith(Backup.REDIS_PART + "/")) {
+                new RedisCommandWriter(out, DeviceFolders.DEFAULT_NAMESPACE, device.namespace()).copyCommands(content);
             } else {
                 content.transferTo(out);
             }
         }
     }
 
-    private static void setAttributes(Path path, Json metadata) throws IOException {
-        if (metadata.at("link").isNull()) {
-            Files.setLastModifiedTime(path, FileTime.from(Instant.parse(metadata.text("modified"))));
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(metadata.text("mode")));
+    private static void setAttributes(Path path, Json fileAttributes) throws IOException {
+        if (fileAttributes.at("link").isNull()) {
+            Files.setLastModifiedTime(path, FileTime.from(Instant.parse(fileAttributes.text("modified"))));
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(fileAttributes.text("mode")));
         } else {
-            Files.createSymbolicLink(path, Path.of(metadata.text("link")));
+            Files.createSymbolicLink(path, Path.of(fileAttributes.text("link")));
         }
     }
 }

@@ -19,9 +19,9 @@ import org.sqlite.SQLiteErrorCode;
 final class SqliteCopy {
 
     /** The suffixes of SQLite's auxiliary files. A copy already includes their content. */
-    static final List<String> COMPANIONS = List.of("-wal", "-shm", "-journal");
+    static final List<String> AUXILIARY_SUFFIXES = List.of("-wal", "-shm", "-journal");
 
-    private static final byte[] MAGIC = "SQLite format 3\0".getBytes(UTF_8);
+    private static final byte[] FILE_SIGNATURE = "SQLite format 3\0".getBytes(UTF_8);
 
     private static final int BUSY_TIMEOUT_MILLIS = 60_000;
 
@@ -32,24 +32,24 @@ final class SqliteCopy {
             return false;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
+            return Arrays.equals(in.readNBytes(FILE_SIGNATURE.length), FILE_SIGNATURE);
         } catch (IOException e) {
             return false;
         }
     }
 
-    static boolean isCompanion(Path file) {
+    static boolean isAuxiliaryFile(Path file) {
         String name = file.toString();
-        return COMPANIONS.stream().anyMatch(name::endsWith)
+        return AUXILIARY_SUFFIXES.stream().anyMatch(name::endsWith)
                 && isDatabase(Path.of(name.substring(0, name.lastIndexOf('-'))));
     }
 
     /** Takes a snapshot of the database, and opens it for reading. */
-    static InputStream open(Path database, Path home) throws IOException {
+    static InputStream openSnapshot(Path database, Path home) throws IOException {
         // The driver unpacks its native library here, because /tmp may be mounted noexec.
         System.setProperty(
                 "org.sqlite.tmpdir",
-                Files.createDirectories(home.resolve(".sqlite"), Restore.PRIVATE_FOLDER)
+                Files.createDirectories(home.resolve(".sqlite"), Restore.PRIVATE_FOLDER_MODE)
                         .toString());
         // Use /var/tmp, because /tmp may be held in memory.
         Path copy = Files.createTempFile(Path.of("/var/tmp"), "aion-", ".db");

@@ -3,7 +3,7 @@ package io.aion.ctl.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.aion.ctl.CommandFailedException;
-import io.aion.ctl.Subprocess;
+import io.aion.ctl.SubprocessResult;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
 import io.aion.ctl.json.JsonWriter;
@@ -29,16 +29,16 @@ import java.util.Set;
  */
 public record BackupPod(Kubectl kubectl) {
 
-    private static final String AIONCTL = "java -XX:+UseSerialGC -Xmx256m -jar /app/aionctl/aionctl.jar";
+    private static final String AIONCTL_COMMAND = "java -XX:+UseSerialGC -Xmx256m -jar /app/aionctl/aionctl.jar";
     /** The fields that are copied from the service broker's pod spec. */
-    private static final Set<String> INHERITED =
+    private static final Set<String> INHERITED_FIELDS =
             Set.of("nodeSelector", "affinity", "tolerations", "hostAliases", "securityContext", "imagePullSecrets");
 
     /**
      * The pod spec. The pod exits after six hours in case aionctl is killed before deleting it. The CPU request
      * guarantees progress on a busy node.
      */
-    private static final String SPEC = """
+    private static final String POD_SPEC_TEMPLATE = """
             {"restartPolicy": "Never", "automountServiceAccountToken": false, "enableServiceLinks": false,
              "terminationGracePeriodSeconds": 0,
              "volumes": [%s, {"name": "tmp", "emptyDir": {}}],
@@ -54,14 +54,14 @@ public record BackupPod(Kubectl kubectl) {
     /** Runs {@code aionctl backup} in the pod, and returns its messages. Rethrows its {@link CommandFailedException}. */
     public String backup(String passphrase, List<String> arguments, OutputStream file) throws IOException {
         // Verify a checksum, because kubectl can report success although the output is truncated.
-        String script = "cd /var/tmp && " + AIONCTL + " \"$@\" >file && sha256sum file >&2 && cat file";
+        String script = "cd /var/tmp && " + AIONCTL_COMMAND + " \"$@\" >file && sha256sum file >&2 && cat file";
         MessageDigest digest = ContentHash.digest("SHA-256");
-        String stderr = run(script, arguments, line(passphrase), new DigestOutputStream(file, digest));
-        String sum = "\n" + HexFormat.of().formatHex(digest.digest()) + "  file";
-        if (!stderr.contains(sum)) {
+        String stderr = runInPod(script, arguments, lineAsStream(passphrase), new DigestOutputStream(file, digest));
+        String checksumLine = "\n" + HexFormat.of().formatHex(digest.digest()) + "  file";
+        if (!stderr.contains(checksumLine)) {
             throw new IOException("the backup did not arrive whole; try again");
         }
-        return stderr.replace(sum, "");
+        return stderr.replace(checksumLine, "");
     }
 
     /**
@@ -87,60 +87,60 @@ public record BackupPod(Kubectl kubectl) {
                                 + kubectl.namespace());
             }
         }
-        try (InputStream input = new SequenceInputStream(line(passphrase), Files.newInputStream(file))) {
+        try (InputStream input = new SequenceInputStream(lineAsStream(passphrase), Files.newInputStream(file))) {
             // Standard input has the passphrase on its first line, followed by the backup, which is saved as $1.
-            String script = "IFS= read -r line && cat >\"$1\" && printf '%s\\n' \"$line\" | SUDO_USER=$2 " + AIONCTL
+            String script = "IFS= read -r line && cat >\"$1\" && printf '%s\\n' \"$line\" | SUDO_USER=$2 " + AIONCTL_COMMAND
                     + " restore \"$1\"";
-            return run(script, List.of("/var/tmp/" + file.getFileName(), System.getProperty("user.name")), input, out);
+            return runInPod(script, List.of("/var/tmp/" + file.getFileName(), System.getProperty("user.name")), input, out);
         }
     }
 
-    private String run(String script, List<String> arguments, InputStream input, OutputStream output)
+    private String runInPod(String script, List<String> arguments, InputStream input, OutputStream output)
             throws IOException {
-        Json broker = JsonReader.read(
+        Json brokerSpec = JsonReader.read(
                 kubectl.run("", "get", "deployment/aion-servicebroker", "-o", "jsonpath={.spec.template.spec}"));
-        String pod = kubectl.run(manifest(broker), "create", "-f", "-", "-o", "name");
+        String pod = kubectl.run(podManifest(brokerSpec), "create", "-f", "-", "-o", "name");
         // A shutdown hook also deletes the pod after Ctrl-C.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(pod)));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> deletePod(pod)));
         kubectl.run("", "wait", "--for=condition=Ready", "--timeout=5m", pod);
         ProcessBuilder exec = kubectl.command("exec", "-i", pod, "--", "sh", "-c", script, "sh");
         exec.command().addAll(arguments);
-        return Subprocess.run(exec, input, output).stderrOrThrow();
+        return SubprocessResult.run(exec, input, output).stderrOrThrow();
     }
 
-    private void delete(String pod) {
+    private void deletePod(String pod) {
         try {
             kubectl.run("", "delete", "--wait=false", "--request-timeout=20s", pod);
         } catch (CommandFailedException e) {
-            kubectl.env().say("aionctl: please delete " + pod + ". " + e.getMessage());
+            kubectl.env().printErr("aionctl: please delete " + pod + ". " + e.getMessage());
             kubectl.env().err().flush();
         }
     }
 
-    private static String manifest(Json broker) throws IOException {
-        Json container = broker.items("containers").getFirst();
-        Json home = broker.items("volumes").stream()
+    private static String podManifest(Json brokerSpec) throws IOException {
+        Json container = brokerSpec.items("containers").getFirst();
+        Json homeVolume = brokerSpec.items("volumes").stream()
                 .filter(volume -> volume.text("name").equals("home"))
                 .findFirst()
                 .orElseThrow();
-        Map<String, Json> spec = new HashMap<>(broker.fields());
-        spec.keySet().retainAll(INHERITED);
-        spec.putAll(JsonReader.read(SPEC.formatted(
-                        JsonWriter.line(home),
-                        JsonWriter.line(container.at("image")),
-                        JsonWriter.line(container.at("imagePullPolicy")),
-                        JsonWriter.line(container.at("securityContext"))))
+        Map<String, Json> spec = new HashMap<>(brokerSpec.fields());
+        spec.keySet().retainAll(INHERITED_FIELDS);
+        spec.putAll(JsonReader.read(POD_SPEC_TEMPLATE.formatted(
+                        JsonWriter.compact(homeVolume),
+                        JsonWriter.compact(container.at("image")),
+                        JsonWriter.compact(container.at("imagePullPolicy")),
+                        JsonWriter.compact(container.at("securityContext"))))
                 .fields());
         // The inherited affinity requires a node that runs a pod with the label aion.io/claim. While AION is stopped,
         // no such pod exists, so the new pod can be scheduled only if it has that label itself.
-        Json claim = home.fields().get("persistentVolumeClaim");
+        Json claim = homeVolume.fields().get("persistentVolumeClaim");
         Json labels = new Json.Obj(claim == null ? Map.of() : Map.of("aion.io/claim", claim.at("claimName")));
         return """
                 {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "aionctl-", "labels": %s}, "spec": %s}
-                """.formatted(JsonWriter.line(labels), JsonWriter.line(new Json.Obj(spec)));
+                """.formatted(JsonWriter.compact(labels), JsonWriter.compact(new Json.Obj(spec)));
     }
 
-    private static InputStream line(String text) {
+    private static InputStream lineAsStream(String text) {
         return new ByteArrayInputStream((text + "\n").getBytes(UTF_8));
     }
 }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
-import io.aion.ctl.Subprocess;
+import io.aion.ctl.SubprocessResult;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -22,13 +22,13 @@ import java.util.regex.Pattern;
 public record Kubectl(Env env, String namespace) {
 
     /** The environment variable that is equivalent to the option {@code -n}. */
-    public static final String NAMESPACE = "AIONCTL_NAMESPACE";
+    public static final String NAMESPACE_VARIABLE = "AIONCTL_NAMESPACE";
 
-    private static final Pattern FORWARDING = Pattern.compile("Forwarding from (127\\.0\\.0\\.1:\\d+) .*");
+    private static final Pattern FORWARDING_LINE = Pattern.compile("Forwarding from (127\\.0\\.0\\.1:\\d+) .*");
 
     /** Returns a kubectl for the command's namespace, or empty if no namespace was given. */
     public static Optional<Kubectl> of(Env env) {
-        return Optional.of(env.variable(NAMESPACE))
+        return Optional.of(env.variable(NAMESPACE_VARIABLE))
                 .filter(name -> !name.isEmpty())
                 .map(name -> new Kubectl(env, name));
     }
@@ -39,7 +39,7 @@ public record Kubectl(Env env, String namespace) {
      * @return the local URL
      * @throws CommandFailedException with kubectl's error message
      */
-    public String forward() {
+    public String forwardPort() {
         try {
             Process process = command(
                             "port-forward",
@@ -50,28 +50,28 @@ public record Kubectl(Env env, String namespace) {
                     .redirectErrorStream(true)
                     .start();
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
-            BufferedReader lines = process.inputReader(UTF_8);
-            String last = "";
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                Matcher forwarding = FORWARDING.matcher(line);
-                if (forwarding.matches()) {
+            BufferedReader reader = process.inputReader(UTF_8);
+            String lastLine = "";
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                Matcher matcher = FORWARDING_LINE.matcher(line);
+                if (matcher.matches()) {
                     // Drain the output. kubectl prints a line for each connection, and would block on a full pipe.
                     Thread.ofPlatform()
                             .daemon()
                             .uncaughtExceptionHandler((_, _) -> {})
-                            .start(() -> lines.lines().forEach(_ -> {}));
-                    return "http://" + forwarding.group(1);
+                            .start(() -> reader.lines().forEach(_ -> {}));
+                    return "http://" + matcher.group(1);
                 }
-                last = line;
+                lastLine = line;
             }
-            throw failure(last);
+            throw failure(lastLine);
         } catch (IOException e) {
             throw notInstalled(e);
         }
     }
 
     /** Reads AION's API token from a pod. Requires permission to {@code exec} in the namespace. */
-    public String token() {
+    public String readToken() {
         return run("", "exec", "deployment/aion-avis", "--", "cat", "/var/lib/aion/token");
     }
 
@@ -79,9 +79,9 @@ public record Kubectl(Env env, String namespace) {
     String run(String input, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            Subprocess result = Subprocess.run(command(args), new ByteArrayInputStream(input.getBytes(UTF_8)), out);
-            if (result.code() != 0) {
-                throw failure(result.said());
+            SubprocessResult result = SubprocessResult.run(command(args), new ByteArrayInputStream(input.getBytes(UTF_8)), out);
+            if (result.exitCode() != 0) {
+                throw failure(result.stderr());
             }
         } catch (IOException e) {
             throw notInstalled(e);

@@ -10,11 +10,11 @@ import picocli.CommandLine.Mixin;
 public abstract class AionCommand extends Subcommand {
 
     @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
+    private final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     @Override
     public final Integer call() {
-        return run(connection.api(env())).code();
+        return run(connectionOptions.createApi(env())).code();
     }
 
     /** Runs the command, and returns its exit code. */

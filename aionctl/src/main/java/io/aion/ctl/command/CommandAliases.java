@@ -39,7 +39,7 @@ public final class CommandAliases {
             "containers");
 
     /** Maps singular forms and kubectl's resource kinds to the subcommands of {@code get}. */
-    private static final Map<String, String> KINDS = Map.of(
+    private static final Map<String, String> GET_SUBCOMMANDS = Map.of(
             "all", "services",
             "queue", "queues",
             "device", "devices",
@@ -55,7 +55,7 @@ public final class CommandAliases {
      * Maps commands of kubectl, docker and systemctl to aionctl's. A modifying command is listed only if aionctl has an
      * exact equivalent. {@code UsageAdvice} has hints for the others.
      */
-    private static final Map<String, String> COMMANDS = Map.ofEntries(
+    private static final Map<String, String> COMMAND_ALIASES = Map.ofEntries(
             entry("ps", "get services"),
             entry("ls", "get services"),
             entry("list", "get services"),
@@ -106,7 +106,7 @@ public final class CommandAliases {
             case "apply", "diff" -> addFileOption(words);
             case "explain", "logs", "restart" -> {
                 // Drop the kind before the name: `logs service NAME` becomes `logs NAME`.
-                if (words.size() > 2 && isService(words.get(1)) && !words.get(2).startsWith("-")) {
+                if (words.size() > 2 && isServiceKind(words.get(1)) && !words.get(2).startsWith("-")) {
                     words.remove(1);
                 }
             }
@@ -128,15 +128,15 @@ public final class CommandAliases {
         }
         // Try a two-word alias before a one-word alias.
         for (int length = Math.min(2, words.size()); length > 0; length--) {
-            String canonical = COMMANDS.get(String.join(" ", words.subList(0, length)));
+            String canonical = COMMAND_ALIASES.get(String.join(" ", words.subList(0, length)));
             if (canonical != null) {
-                boolean kindFollows = Set.of("rollout", "ls", "list").contains(words.getFirst());
+                boolean mayHaveKind = Set.of("rollout", "ls", "list").contains(words.getFirst());
                 words.subList(0, length).clear();
                 // Drop the kind in `rollout status deployment NAME` and `ls services`.
-                if (kindFollows
+                if (mayHaveKind
                         && canonical.equals("get services")
                         && !words.isEmpty()
-                        && isService(words.getFirst())) {
+                        && isServiceKind(words.getFirst())) {
                     words.removeFirst();
                 }
                 words.addAll(0, List.of(canonical.split(" ")));
@@ -150,36 +150,36 @@ public final class CommandAliases {
             return;
         }
         String[] kindAndName = words.get(1).split("/", 2);
-        String kind = isService(kindAndName[0]) ? "services" : KINDS.getOrDefault(kindAndName[0], kindAndName[0]);
-        if (!KINDS.containsValue(kind)) {
+        String kind = isServiceKind(kindAndName[0]) ? "services" : GET_SUBCOMMANDS.getOrDefault(kindAndName[0], kindAndName[0]);
+        if (!GET_SUBCOMMANDS.containsValue(kind)) {
             return;
         }
         words.set(1, kind);
         if (kindAndName.length == 2) {
             words.add(2, kindAndName[1]);
         }
-        List<String> rest = words.subList(2, words.size());
+        List<String> arguments = words.subList(2, words.size());
         if (kind.equals("services")) {
             // Ignore options such as the one in `ps -a`, because the list is always complete.
-            rest.removeIf(Set.of("-a", "--all", "-A", "--all-namespaces")::contains);
-            rest.replaceAll(CommandAliases::withoutKind);
+            arguments.removeIf(Set.of("-a", "--all", "-A", "--all-namespaces")::contains);
+            arguments.replaceAll(CommandAliases::withoutKind);
         } else if (kind.equals("revisions")) {
             // Ignore the name in `rollout history deployment/a`, because a revision covers the whole file.
-            rest.removeIf(word -> !withoutKind(word).equals(word));
+            arguments.removeIf(word -> !withoutKind(word).equals(word));
         }
     }
 
     /** Inserts the missing {@code -f} in {@code apply FILE} and {@code apply --dry-run FILE}. */
     private static void addFileOption(List<String> words) {
-        int file = words.size() > 1 && words.get(1).equals("--dry-run") ? 2 : 1;
-        if (words.size() > file
-                && (words.get(file).equals("-") || !words.get(file).startsWith("-"))) {
-            words.add(file, "-f");
+        int fileIndex = words.size() > 1 && words.get(1).equals("--dry-run") ? 2 : 1;
+        if (words.size() > fileIndex
+                && (words.get(fileIndex).equals("-") || !words.get(fileIndex).startsWith("-"))) {
+            words.add(fileIndex, "-f");
         }
     }
 
     /** Returns whether a word is a synonym for "microservice", such as {@code svc} or {@code pod}. */
-    public static boolean isService(String word) {
+    public static boolean isServiceKind(String word) {
         return SERVICE_KINDS.contains(word);
     }
 
@@ -188,7 +188,7 @@ public final class CommandAliases {
      *
      * @throws CommandFailedException for any other prefix, because the server would reject the slash without an explanation
      */
-    public static String service(String word) {
+    public static String serviceName(String word) {
         String name = withoutKind(word);
         if (name.contains("/") || name.isEmpty()) {
             throw CommandFailedException.usage(
@@ -200,16 +200,16 @@ public final class CommandAliases {
     /** Removes a prefix such as {@code service/} from a word. */
     public static String withoutKind(String word) {
         int slash = word.indexOf('/');
-        return slash > 0 && isService(word.substring(0, slash)) ? word.substring(slash + 1) : word;
+        return slash > 0 && isServiceKind(word.substring(0, slash)) ? word.substring(slash + 1) : word;
     }
 
     /**
      * Escapes an option value {@code @FILE} by doubling the {@code @}. Otherwise picocli would expand it as an argument
      * file.
      */
-    public static String[] escapeAtFiles(CommandLine line, String... args) {
+    public static String[] escapeAtFiles(CommandLine commandLine, String... args) {
         String[] escaped = args.clone();
-        CommandLine command = line;
+        CommandLine command = commandLine;
         for (int i = 0; i < args.length; i++) {
             if (i > 0 && args[i].startsWith("@") && takesValue(command.getCommandSpec(), args[i - 1])) {
                 escaped[i] = "@" + args[i];

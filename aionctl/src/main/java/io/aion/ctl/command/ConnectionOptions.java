@@ -63,42 +63,42 @@ public final class ConnectionOptions {
                     "Longest wait for an answer. Default: 10s, but a change may take up to 30m while AION is alive.")
     private @Nullable Duration timeout;
 
-    private @Nullable String clusterToken;
+    private @Nullable String cachedClusterToken;
 
     /**
      * Creates the client. With a Kubernetes namespace and no {@code --url}, it connects through a port forward, and
      * reads the token from a pod unless {@code --token-file} is given.
      */
-    AionApi api(Env env) {
-        Optional<Kubectl> cluster = Kubectl.of(env).filter(_ -> url == null);
-        String broker =
-                cluster.map(Kubectl::forward).orElseGet(() -> firstSet(url, env.variable("AION_URL"), DEFAULT_URL));
-        ApiAddresses addresses = cluster.isPresent()
-                ? new ApiAddresses(broker, broker, broker)
+    AionApi createApi(Env env) {
+        Optional<Kubectl> kubectl = Kubectl.of(env).filter(_ -> url == null);
+        String brokerUrl =
+                kubectl.map(Kubectl::forwardPort).orElseGet(() -> firstSet(url, env.variable("AION_URL"), DEFAULT_URL));
+        ApiAddresses addresses = kubectl.isPresent()
+                ? new ApiAddresses(brokerUrl, brokerUrl, brokerUrl)
                 : new ApiAddresses(
-                        broker,
-                        firstSet(statusUrl, env.variable("AION_STATUS_URL"), broker),
-                        firstSet(logUrl, env.variable("AION_LOG_URL"), broker));
-        long millis = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT).toMillis();
+                        brokerUrl,
+                        firstSet(statusUrl, env.variable("AION_STATUS_URL"), brokerUrl),
+                        firstSet(logUrl, env.variable("AION_LOG_URL"), brokerUrl));
+        long timeoutMillis = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT).toMillis();
         AionApi api = new AionApi(
                 addresses,
-                () -> cluster.filter(_ -> tokenFile == null).map(this::token).orElseGet(() -> token(env)),
-                Math.clamp(millis, 1, Integer.MAX_VALUE));
-        return timeout == null ? api.withLongWait(env::say) : api;
+                () -> kubectl.filter(_ -> tokenFile == null).map(this::readToken).orElseGet(() -> readToken(env)),
+                Math.clamp(timeoutMillis, 1, Integer.MAX_VALUE));
+        return timeout == null ? api.withLongWait(env::printErr) : api;
     }
 
-    private synchronized String token(Kubectl cluster) {
-        if (clusterToken == null) {
-            clusterToken = cluster.token();
+    private synchronized String readToken(Kubectl kubectl) {
+        if (cachedClusterToken == null) {
+            cachedClusterToken = kubectl.readToken();
         }
-        return clusterToken;
+        return cachedClusterToken;
     }
 
-    private String token(Env env) {
+    private String readToken(Env env) {
         Path home = Path.of(firstSet(null, env.variable("AION_HOME"), DEFAULT_HOME));
-        String fromEnv = env.variable("AION_TOKEN_FILE");
+        String tokenFileVariable = env.variable("AION_TOKEN_FILE");
         // The option takes precedence over the variable, and the variable over the default in the home.
-        Path file = tokenFile != null ? tokenFile : fromEnv.isEmpty() ? home.resolve("token") : Path.of(fromEnv);
+        Path file = tokenFile != null ? tokenFile : tokenFileVariable.isEmpty() ? home.resolve("token") : Path.of(tokenFileVariable);
         try {
             return TextEncoding.text(Files.readAllBytes(file)).strip();
         } catch (IOException e) {

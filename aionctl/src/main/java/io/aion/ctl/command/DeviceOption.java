@@ -13,19 +13,19 @@ public final class DeviceOption {
             paramLabel = "NAME",
             order = 70,
             description = "On a master: only this worker, or the master itself.")
-    private @Nullable String device;
+    private @Nullable String deviceName;
 
     public Optional<String> name() {
-        return Optional.ofNullable(device);
+        return Optional.ofNullable(deviceName);
     }
 
     /** Returns a client for the selected device, or {@code api} itself if the option is absent. */
-    public AionApi target(AionApi api) {
-        return device == null ? api : api.forDevice(device);
+    public AionApi targetApi(AionApi api) {
+        return deviceName == null ? api : api.forDevice(deviceName);
     }
 
     /** Queries the master and all workers. Returns no responses if the option selects a single device. */
-    public DeviceAnswers askAll(AionApi api, String path) {
-        return device == null ? DeviceAnswers.ask(api, path) : DeviceAnswers.NONE;
+    public FleetResponses queryFleet(AionApi api, String path) {
+        return deviceName == null ? FleetResponses.query(api, path) : FleetResponses.NONE;
     }
 }

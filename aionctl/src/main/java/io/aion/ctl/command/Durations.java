@@ -17,12 +17,12 @@ public final class Durations {
         if (!matcher.matches()) {
             throw new TypeConversionException("'" + text + "' is not a time such as 500ms, 20s, 5m or 2h");
         }
-        long number = Long.parseLong(matcher.group(1));
+        long amount = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2) == null ? "s" : matcher.group(2)) {
-            case "ms" -> Duration.ofMillis(number);
-            case "m" -> Duration.ofMinutes(number);
-            case "h" -> Duration.ofHours(number);
-            default -> Duration.ofSeconds(number);
+            case "ms" -> Duration.ofMillis(amount);
+            case "m" -> Duration.ofMinutes(amount);
+            case "h" -> Duration.ofHours(amount);
+            default -> Duration.ofSeconds(amount);
         };
     }
 }

@@ -28,10 +28,10 @@ public final class InputFile {
     /**
      * Reads the file as UTF-8 or UTF-16. Rejects other encodings, because their characters would be corrupted.
      *
-     * @param encodingExit the exit code for an unsupported encoding
+     * @param encodingExitCode the exit code for an unsupported encoding
      * @throws CommandFailedException if the file can't be read or decoded
      */
-    public static String read(Env env, String name, ExitCode encodingExit) {
+    public static String read(Env env, String name, ExitCode encodingExitCode) {
         byte[] bytes = TextEncoding.toUtf8(readBytes(env, name));
         try {
             return StandardCharsets.UTF_8
@@ -40,7 +40,7 @@ public final class InputFile {
                     .toString();
         } catch (CharacterCodingException e) {
             throw new CommandFailedException(
-                    encodingExit,
+                    encodingExitCode,
                     displayName(name) + ":" + firstInvalidLine(bytes) + ": error: not UTF-8 (save the file as UTF-8)");
         }
     }
@@ -49,12 +49,12 @@ public final class InputFile {
         try {
             return name.equals(STANDARD_INPUT) ? env.in().readAllBytes() : Files.readAllBytes(Path.of(name));
         } catch (IOException e) {
-            throw CommandFailedException.usage("'" + name + "' can't be read: " + reason(e));
+            throw CommandFailedException.usage("'" + name + "' can't be read: " + describe(e));
         }
     }
 
     /** Describes an I/O error. Two exceptions get their own text, because their messages contain only the file name. */
-    private static String reason(IOException e) {
+    private static String describe(IOException e) {
         return switch (e) {
             case NoSuchFileException none -> "there is no such file";
             case AccessDeniedException denied -> "you have no permission to read it";

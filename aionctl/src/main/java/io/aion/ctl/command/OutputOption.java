@@ -4,7 +4,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
 import io.aion.ctl.json.YamlWriter;
-import io.aion.ctl.output.Format;
+import io.aion.ctl.output.OutputFormat;
 import io.aion.ctl.output.Terminal;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -20,35 +20,35 @@ public final class OutputOption {
             defaultValue = "table",
             description =
                     "table, wide (a table that is not cut to the terminal), json or yaml. Default: ${DEFAULT-VALUE}.")
-    private Format format = Format.table;
+    private OutputFormat format = OutputFormat.table;
 
     /**
      * Prints a response in the selected format.
      *
-     * @param table renders the table's lines for a given width
+     * @param tableRenderer renders the table's lines for a given width
      */
-    public void show(Env env, Json answer, IntFunction<List<String>> table) {
-        env.out().print(render(env, answer, table, false));
+    public void show(Env env, Json response, IntFunction<List<String>> tableRenderer) {
+        env.out().print(render(env, response, tableRenderer, false));
         env.out().flush();
     }
 
     /**
-     * Formats a response, with a final line break. With {@code stream}, more responses follow, so JSON is written on a
+     * Formats a response, with a final line break. With {@code isStream}, more responses follow, so JSON is written on a
      * single line, and YAML starts with a document separator.
      */
-    String render(Env env, Json answer, IntFunction<List<String>> table, boolean stream) {
+    String render(Env env, Json response, IntFunction<List<String>> tableRenderer, boolean isStream) {
         return switch (format) {
-            case json -> (stream ? JsonWriter.line(answer) : JsonWriter.indented(answer)) + "\n";
-            case yaml -> (stream ? "---\n" : "") + YamlWriter.write(answer);
+            case json -> (isStream ? JsonWriter.compact(response) : JsonWriter.indented(response)) + "\n";
+            case yaml -> (isStream ? "---\n" : "") + YamlWriter.write(response);
             case table, wide -> {
-                boolean fitToTerminal = env.outIsTerminal() && format == Format.table;
-                int width = fitToTerminal ? Terminal.size(env.variables()).width() : Terminal.UNLIMITED;
-                yield String.join("\n", table.apply(width)) + "\n";
+                boolean fitToTerminal = env.outIsTerminal() && format == OutputFormat.table;
+                int width = fitToTerminal ? Terminal.size(env.variables()).width() : Terminal.UNLIMITED_WIDTH;
+                yield String.join("\n", tableRenderer.apply(width)) + "\n";
             }
         };
     }
 
     public boolean isTable() {
-        return format == Format.table || format == Format.wide;
+        return format == OutputFormat.table || format == OutputFormat.wide;
     }
 }

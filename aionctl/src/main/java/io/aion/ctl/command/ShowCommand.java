@@ -32,13 +32,13 @@ public abstract class ShowCommand extends AionCommand {
             order = 82,
             defaultValue = "2s",
             description = "Interval of --watch. Default: ${DEFAULT-VALUE}.")
-    private Duration every = Duration.ofSeconds(2);
+    private Duration watchInterval = Duration.ofSeconds(2);
 
     @Option(names = "--for", paramLabel = "TIME", order = 83, description = "Ends --watch after this time.")
-    private @Nullable Duration forTime;
+    private @Nullable Duration watchDuration;
 
     private List<String> printedLines = List.of();
-    private boolean answered;
+    private boolean hasSucceeded;
     /** The latest failure if no request has succeeded yet, and otherwise null. */
     private @Nullable CommandFailedException initialFailure;
 
@@ -46,10 +46,10 @@ public abstract class ShowCommand extends AionCommand {
     protected abstract Json fetch(AionApi api);
 
     /** Formats the data as readable lines of the given width. */
-    protected abstract List<String> lines(Json answer, int width);
+    protected abstract List<String> formatLines(Json response, int width);
 
     /** Returns a note to print after the data, or an empty string. */
-    public String note(Json answer) {
+    public String note(Json response) {
         return "";
     }
 
@@ -65,26 +65,26 @@ public abstract class ShowCommand extends AionCommand {
      * Returns one line per item. In watch mode without a terminal, only the changed lines of this list are printed. If
      * the list is empty, which is the default, the full output is printed each time.
      */
-    public List<String> watchLines(Json answer) {
+    public List<String> watchLines(Json response) {
         return List.of();
     }
 
     @Override
     protected ExitCode run(AionApi api) {
         if (!watch) {
-            Json answer = fetch(api);
-            output.show(env(), answer, width -> lines(answer, width));
-            if (!note(answer).isEmpty()) {
-                env().say(note(answer));
+            Json response = fetch(api);
+            output.show(env(), response, width -> formatLines(response, width));
+            if (!note(response).isEmpty()) {
+                env().printErr(note(response));
             }
-            warn(api);
+            printWarning(api);
             return ExitCode.OK;
         }
-        long deadline = forTime == null ? Long.MAX_VALUE : System.nanoTime() + forTime.toNanos();
+        long deadlineNanos = watchDuration == null ? Long.MAX_VALUE : System.nanoTime() + watchDuration.toNanos();
         // Repeat until the deadline, or until standard output is closed, for example by `head`.
         do {
             refresh(api);
-        } while (!env().out().checkError() && Pause.sleep(deadline, every));
+        } while (!env().out().checkError() && PollDelay.sleep(deadlineNanos, watchInterval));
         if (initialFailure != null) {
             throw initialFailure;
         }
@@ -96,35 +96,35 @@ public abstract class ShowCommand extends AionCommand {
      */
     private void refresh(AionApi api) {
         try {
-            Json answer = fetch(api);
-            answered = true;
+            Json response = fetch(api);
+            hasSucceeded = true;
             initialFailure = null;
-            List<String> current = output.isTable() && !env().outIsTerminal() ? watchLines(answer) : List.of();
-            if (!current.isEmpty()) {
-                current.stream().filter(line -> !printedLines.contains(line)).forEach(env()::println);
+            List<String> currentLines = output.isTable() && !env().outIsTerminal() ? watchLines(response) : List.of();
+            if (!currentLines.isEmpty()) {
+                currentLines.stream().filter(line -> !printedLines.contains(line)).forEach(env()::println);
                 env().out().flush();
-                printedLines = current;
+                printedLines = currentLines;
                 return;
             }
-            String text = output.render(env(), answer, width -> lines(answer, width), true);
-            boolean separate = output.isTable() && !env().outIsTerminal();
-            env().out().print((env().outIsTerminal() ? CLEAR_SCREEN : "") + text + (separate ? "\n" : ""));
+            String text = output.render(env(), response, width -> formatLines(response, width), true);
+            boolean addBlankLine = output.isTable() && !env().outIsTerminal();
+            env().out().print((env().outIsTerminal() ? CLEAR_SCREEN : "") + text + (addBlankLine ? "\n" : ""));
             env().out().flush();
-            warn(api);
+            printWarning(api);
         } catch (CommandFailedException e) {
-            if (e.exit() != ExitCode.UNREACHABLE) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
                 throw e;
             }
-            env().say("aionctl: " + e.getMessage());
+            env().printErr("aionctl: " + e.getMessage());
             env().err().flush();
-            initialFailure = answered ? null : e;
+            initialFailure = hasSucceeded ? null : e;
         }
     }
 
-    private void warn(AionApi api) {
+    private void printWarning(AionApi api) {
         String warning = warning(api);
         if (!warning.isEmpty()) {
-            env().say(warning);
+            env().printErr(warning);
             env().err().flush();
         }
     }

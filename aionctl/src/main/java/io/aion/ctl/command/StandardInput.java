@@ -14,7 +14,7 @@ public final class StandardInput {
     private StandardInput() {}
 
     /** Prompts with a question, and returns whether the user answers yes. */
-    public static boolean confirms(Env env, String question) {
+    public static boolean confirm(Env env, String question) {
         env.err().print(question + " [y/N] ");
         env.err().flush();
         return readLine(env).strip().matches("(?i)y(es)?");
@@ -25,18 +25,18 @@ public final class StandardInput {
      * because other users can read a command line.
      *
      * @param prompt the prompt, such as {@code Password}
-     * @param isNew whether the user must type the secret twice
+     * @param askTwice whether the user must type the secret twice
      */
-    public static String secret(Env env, String prompt, boolean isNew) {
+    public static String readSecret(Env env, String prompt, boolean askTwice) {
         Console console = env.errIsTerminal() && env.inIsTerminal() ? System.console() : null;
         if (console == null) {
             return readLine(env);
         }
-        char[] first = console.readPassword("%s: ", prompt);
-        if (isNew && !Arrays.equals(first, console.readPassword("Again: "))) {
+        char[] secret = console.readPassword("%s: ", prompt);
+        if (askTwice && !Arrays.equals(secret, console.readPassword("Again: "))) {
             throw CommandFailedException.usage("the two entries differ");
         }
-        return first == null ? "" : new String(first);
+        return secret == null ? "" : new String(secret);
     }
 
     /**

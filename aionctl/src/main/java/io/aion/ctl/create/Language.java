@@ -24,15 +24,15 @@ public enum Language {
     }
 
     /** Returns the language with this label. */
-    public static Optional<Language> of(String name) {
+    public static Optional<Language> of(String label) {
         return Arrays.stream(values())
-                .filter(language -> language.label().equals(name))
+                .filter(language -> language.label().equals(label))
                 .findFirst();
     }
 
     /** Returns the error message for an unknown language, with a spelling suggestion. */
-    public static String unknownMessage(String name) {
-        return "there is no client in '" + name + "'" + Spelling.suggestion(name, labels()) + "; --lang takes "
+    public static String unknownMessage(String label) {
+        return "there is no client in '" + label + "'" + Spelling.suggestion(label, labels()) + "; --lang takes "
                 + String.join(", ", labels());
     }
 }

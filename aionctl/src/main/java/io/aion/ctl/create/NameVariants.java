@@ -12,23 +12,23 @@ final class NameVariants {
      * Returns the identifiers by placeholder. For {@code 3d.scan-A} these are {@code ms_3d_scan_a} for modules,
      * {@code Ms3dScanA} for classes, and {@code 3d.scan-a} for npm.
      */
-    static Map<String, String> of(String name) {
+    static Map<String, String> byPlaceholder(String name) {
         String[] parts = name.split("[^A-Za-z0-9]+");
-        StringBuilder camel = new StringBuilder();
+        StringBuilder camelCase = new StringBuilder();
         for (String part : parts) {
-            camel.append(part.substring(0, 1).toUpperCase(Locale.ROOT)).append(part.substring(1));
+            camelCase.append(part.substring(0, 1).toUpperCase(Locale.ROOT)).append(part.substring(1));
         }
-        String snake = String.join("_", parts).toLowerCase(Locale.ROOT);
+        String snakeCase = String.join("_", parts).toLowerCase(Locale.ROOT);
         // An identifier must not start with a digit.
-        boolean digit = Character.isDigit(name.charAt(0));
+        boolean startsWithDigit = Character.isDigit(name.charAt(0));
         return Map.of(
                 "name",
                 name,
                 "lower",
                 name.toLowerCase(Locale.ROOT),
                 "snake",
-                digit ? "ms_" + snake : snake,
+                startsWithDigit ? "ms_" + snakeCase : snakeCase,
                 "Camel",
-                digit ? "Ms" + camel : camel.toString());
+                startsWithDigit ? "Ms" + camelCase : camelCase.toString());
     }
 }

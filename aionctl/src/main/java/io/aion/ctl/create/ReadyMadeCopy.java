@@ -17,51 +17,51 @@ import java.util.Map;
 final class ReadyMadeCopy {
 
     /** The folder of all ready-mades, in a clone of AION and in its package. */
-    static final String FOLDER = "microservices";
+    static final String READY_MADE_FOLDER = "microservices";
 
     private ReadyMadeCopy() {}
 
     /** Validates the connector's name and the other options, and returns the errors. */
-    static List<String> validate(String from, String language, String template) {
+    static List<String> validate(String readyMade, String language, String template) {
         List<String> names = ReadyMadeCatalog.programs();
-        if (ReadyMadeCatalog.has(from, Trait.RULE)) {
+        if (ReadyMadeCatalog.has(readyMade, Trait.RULE)) {
             return List.of(
-                    "'" + from + "' is a rule, and has no program to copy; --from takes " + String.join(", ", names));
+                    "'" + readyMade + "' is a rule, and has no program to copy; --from takes " + String.join(", ", names));
         }
-        if (!names.contains(from)) {
-            String hint = Spelling.suggestion(from, names);
+        if (!names.contains(readyMade)) {
+            String hint = Spelling.suggestion(readyMade, names);
             return List.of(
-                    "there is no ready-made '" + from + "'" + hint + "; --from takes " + String.join(", ", names));
+                    "there is no ready-made '" + readyMade + "'" + hint + "; --from takes " + String.join(", ", names));
         }
         return template.isEmpty() && (language.isEmpty() || language.equals(Language.PYTHON.label()))
                 ? List.of()
                 : List.of(
-                        "the ready-made '" + from + "' is a whole program in python; leave --lang and --template out");
+                        "the ready-made '" + readyMade + "' is a whole program in python; leave --lang and --template out");
     }
 
     /** Returns the content of each file by path: a Python microservice with the connector's code. */
-    static Map<String, String> files(Path aionDir, String from, Map<String, String> placeholders) throws IOException {
-        Map<String, String> all = new HashMap<>(placeholders);
-        all.put("from", from);
-        Map<String, String> files = Template.render("ready-made", aionDir, all);
-        addSources(aionDir.resolve(FOLDER).resolve(from), "", files);
+    static Map<String, String> renderFiles(Path aionDir, String readyMade, Map<String, String> placeholders) throws IOException {
+        Map<String, String> values = new HashMap<>(placeholders);
+        values.put("from", readyMade);
+        Map<String, String> files = TemplateRenderer.render("ready-made", aionDir, values);
+        addSources(aionDir.resolve(READY_MADE_FOLDER).resolve(readyMade), "", files);
         // The folder "readymade" holds the Python code that all connectors share.
-        addSources(aionDir.resolve(FOLDER).resolve("readymade"), "readymade/", files);
+        addSources(aionDir.resolve(READY_MADE_FOLDER).resolve("readymade"), "readymade/", files);
         files.put(placeholders.get("snake") + "_service.py", files.remove("main.py"));
         return files;
     }
 
     /** Returns the copy's entry for services.yml. The first line is not indented. */
-    static List<String> entry(String name, String from) {
+    static List<String> entryLines(String name, String readyMade) {
         return List.of(
                 MicroserviceAppender.key(name) + ":",
-                "  " + command(name),
+                "  " + commandLine(name),
                 "  readyMade:",
-                "    " + ReadyMadeKeys.example(from));
+                "    " + ReadyMadeKeys.example(readyMade));
     }
 
     /** Returns the line of services.yml that makes AION start the copy. */
-    static String command(String name) {
+    static String commandLine(String name) {
         return "command: [./" + name + "/run]";
     }
 

@@ -39,15 +39,15 @@ enum StarterTemplate {
             "  default: []");
 
     private final Language language;
-    private final String example;
-    private final String preparation;
-    private final List<String> entry;
+    private final String exampleFolder;
+    private final String setupLines;
+    private final List<String> entryLines;
 
-    StarterTemplate(Language language, String example, String preparation, String... entry) {
+    StarterTemplate(Language language, String exampleFolder, String setupLines, String... entryLines) {
         this.language = language;
-        this.example = example;
-        this.preparation = preparation;
-        this.entry = List.of(entry);
+        this.exampleFolder = exampleFolder;
+        this.setupLines = setupLines;
+        this.entryLines = List.of(entryLines);
     }
 
     Language language() {
@@ -55,32 +55,32 @@ enum StarterTemplate {
     }
 
     /** Returns the example folder from which code is copied, or an empty string if the template is self-contained. */
-    String example() {
-        return example;
+    String exampleFolder() {
+        return exampleFolder;
     }
 
     /** Returns extra lines for the setup step of the generated {@code run} script, or an empty string. */
-    String preparation() {
-        return preparation;
+    String setupLines() {
+        return setupLines;
     }
 
     /**
      * Returns AION's installation folder, if it contains the example.
      *
-     * @param clients the clients' folder: {@code clients/dist} in a clone, or {@code clients} in the package
+     * @param clientsDir the clients' folder: {@code clients/dist} in a clone, or {@code clientsDir} in the package
      */
-    Optional<Path> installDir(String clients) {
-        return installDir(clients, example);
+    Optional<Path> findInstallDir(String clientsDir) {
+        return findInstallDir(clientsDir, exampleFolder);
     }
 
     /**
-     * Returns AION's installation folder, if it contains {@code needed}. The installation folder is two levels above
+     * Returns AION's installation folder, if it contains {@code subfolder}. The installation folder is two levels above
      * the clients' folder in a clone, and one level above in the package.
      */
-    static Optional<Path> installDir(String clients, String needed) {
+    static Optional<Path> findInstallDir(String clientsDir, String subfolder) {
         return Stream.of("../..", "..")
-                .map(up -> Path.of(clients).toAbsolutePath().resolve(up).normalize())
-                .filter(aion -> !clients.isEmpty() && Files.isDirectory(aion.resolve(needed)))
+                .map(relativePath -> Path.of(clientsDir).toAbsolutePath().resolve(relativePath).normalize())
+                .filter(candidate -> !clientsDir.isEmpty() && Files.isDirectory(candidate.resolve(subfolder)))
                 .findFirst();
     }
 
@@ -90,29 +90,29 @@ enum StarterTemplate {
     }
 
     /** Returns the microservice's entry for services.yml. The first line is not indented. */
-    List<String> entry(String name) {
+    List<String> entryLines(String name) {
         return Stream.concat(
                         Stream.of(
                                 MicroserviceAppender.key(name) + ":",
                                 "  command: [./" + name + "/run]",
-                                ServicesEntry.STARTUP,
+                                ServicesFileEditor.STARTUP_LINE,
                                 "  always: yes"),
-                        entry.stream().map(line -> "  " + line))
+                        entryLines.stream().map(line -> "  " + line))
                 .toList();
     }
 
-    static Optional<StarterTemplate> of(String name) {
+    static Optional<StarterTemplate> of(String label) {
         return Arrays.stream(values())
-                .filter(template -> template.label().equals(name))
+                .filter(template -> template.label().equals(label))
                 .findFirst();
     }
 
     /** Returns the error message for an unknown template, with a spelling suggestion. */
-    static String unknownMessage(String name) {
+    static String unknownMessage(String label) {
         List<String> labels =
                 Arrays.stream(values()).map(StarterTemplate::label).toList();
-        return "there is no template '" + name + "'"
-                + Spelling.suggestion(name, labels)
+        return "there is no template '" + label + "'"
+                + Spelling.suggestion(label, labels)
                 + "; --template takes " + String.join(", ", labels);
     }
 }

@@ -101,8 +101,8 @@ public sealed interface Json {
             case Num number -> number.value().toPlainString();
             case Bool bool -> Boolean.toString(bool.value());
             case Null none -> "";
-            case Obj obj -> JsonWriter.line(obj);
-            case Arr arr -> JsonWriter.line(arr);
+            case Obj obj -> JsonWriter.compact(obj);
+            case Arr arr -> JsonWriter.compact(arr);
         };
     }
 
@@ -111,9 +111,9 @@ public sealed interface Json {
         return at(path).text();
     }
 
-    /** Returns the number, or {@code otherwise} if this is not a number. */
-    default double number(double otherwise) {
-        return this instanceof Num number ? number.value().doubleValue() : otherwise;
+    /** Returns the number, or {@code defaultValue} if this is not a number. */
+    default double number(double defaultValue) {
+        return this instanceof Num number ? number.value().doubleValue() : defaultValue;
     }
 
     /** Returns whether this is the boolean true. */

@@ -29,7 +29,7 @@ public final class JsonReader {
             if (first == null) {
                 throw new IllegalArgumentException("there is nothing");
             }
-            Json json = value(parser);
+            Json json = readValue(parser);
             if (parser.nextToken() != null) {
                 throw new IllegalArgumentException("more than one value");
             }
@@ -39,21 +39,21 @@ public final class JsonReader {
         }
     }
 
-    private static Json value(JsonParser parser) {
+    private static Json readValue(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 Map<String, Json> fields = new LinkedHashMap<>();
                 while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                     String name = parser.currentName();
                     parser.nextToken();
-                    fields.put(name, value(parser));
+                    fields.put(name, readValue(parser));
                 }
                 yield new Json.Obj(fields);
             }
             case START_ARRAY -> {
                 List<Json> values = new ArrayList<>();
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    values.add(value(parser));
+                    values.add(readValue(parser));
                 }
                 yield new Json.Arr(values);
             }

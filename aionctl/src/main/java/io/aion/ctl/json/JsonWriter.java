@@ -16,13 +16,13 @@ public final class JsonWriter {
     private JsonWriter() {}
 
     /** Serializes a value on one line. */
-    public static String line(Json json) {
+    public static String compact(Json json) {
         return write(json, ObjectWriteContext.empty());
     }
 
     /** Serializes a value with indentation. */
     public static String indented(Json json) {
-        return write(json, new Indented());
+        return write(json, new IndentingContext());
     }
 
     private static String write(Json json, ObjectWriteContext context) {
@@ -56,11 +56,11 @@ public final class JsonWriter {
     }
 
     /** Indents by two spaces, and uses Unix line breaks on every platform. */
-    private static final class Indented extends ObjectWriteContext.Base {
+    private static final class IndentingContext extends ObjectWriteContext.Base {
         @Override
         public PrettyPrinter getPrettyPrinter() {
-            DefaultIndenter lines = new DefaultIndenter("  ", "\n");
-            return new DefaultPrettyPrinter().withObjectIndenter(lines).withArrayIndenter(lines);
+            DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
+            return new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
         }
 
         @Override

@@ -14,23 +14,23 @@ public final class PlainValues {
     private PlainValues() {}
 
     /** Converts an object to a map. Returns an empty map for any other value. */
-    public static Map<String, @Nullable Object> fields(Json json) {
+    public static Map<String, @Nullable Object> toMap(Json json) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         json.fields().forEach((name, value) -> fields.put(name, toPlain(value)));
         return fields;
     }
 
     /** Converts a plain value to {@link Json}. */
-    public static Json json(@Nullable Object value) {
+    public static Json toJson(@Nullable Object value) {
         return switch (value) {
             case null -> Json.NULL;
             case Map<?, ?> map -> {
                 Map<String, Json> fields = new LinkedHashMap<>();
-                map.forEach((name, inner) -> fields.put(String.valueOf(name), json(inner)));
+                map.forEach((name, fieldValue) -> fields.put(String.valueOf(name), toJson(fieldValue)));
                 yield new Json.Obj(fields);
             }
             case List<?> list ->
-                new Json.Arr(list.stream().map(PlainValues::json).toList());
+                new Json.Arr(list.stream().map(PlainValues::toJson).toList());
             case Boolean bool -> new Json.Bool(bool);
             case Double number -> Json.Num.decimal(new BigDecimal(number.toString()));
             case Number number -> new Json.Num(new BigDecimal(number.toString()));
@@ -39,13 +39,13 @@ public final class PlainValues {
     }
 
     /** Serializes a plain value as JSON on one line. */
-    public static String line(@Nullable Object value) {
-        return JsonWriter.line(json(value));
+    public static String toCompactJson(@Nullable Object value) {
+        return JsonWriter.compact(toJson(value));
     }
 
     private static @Nullable Object toPlain(Json json) {
         return switch (json) {
-            case Json.Obj object -> fields(object);
+            case Json.Obj object -> toMap(object);
             case Json.Arr array -> {
                 List<@Nullable Object> values = new ArrayList<>();
                 array.values().forEach(value -> values.add(toPlain(value)));

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class YamlWriter {
 
     /** Matches the strings that need no quotes in YAML 1.1 and 1.2, unless they also match {@link #KEYWORD}. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z_/][A-Za-z0-9_./ -]*(?<! )");
+    private static final Pattern PLAIN_SCALAR = Pattern.compile("[A-Za-z_/][A-Za-z0-9_./ -]*(?<! )");
 
     private static final Pattern KEYWORD = Pattern.compile("(?i)y|n|yes|no|on|off|true|false|null|inf|nan");
 
@@ -20,17 +20,17 @@ public final class YamlWriter {
         switch (json) {
             case Json.Obj obj when !obj.fields().isEmpty() -> writeFields(obj.fields(), 0, out);
             case Json.Arr arr when !arr.values().isEmpty() -> writeItems(arr.values(), 0, out);
-            default -> out.append(scalar(json)).append('\n');
+            default -> out.append(formatScalar(json)).append('\n');
         }
         return out.toString();
     }
 
     private static void writeFields(Map<String, Json> fields, int indent, StringBuilder out) {
-        boolean first = true;
+        boolean isFirst = true;
         for (Map.Entry<String, Json> field : fields.entrySet()) {
             // In a list item, the first key follows the "- " and needs no indentation.
-            out.append(first && out.length() > 0 && out.charAt(out.length() - 1) == ' ' ? "" : " ".repeat(indent));
-            first = false;
+            out.append(isFirst && out.length() > 0 && out.charAt(out.length() - 1) == ' ' ? "" : " ".repeat(indent));
+            isFirst = false;
             out.append(quoteIfNeeded(field.getKey())).append(':');
             switch (field.getValue()) {
                 case Json.Obj obj
@@ -43,7 +43,7 @@ public final class YamlWriter {
                     out.append('\n');
                     writeItems(arr.values(), indent, out);
                 }
-                default -> out.append(' ').append(scalar(field.getValue())).append('\n');
+                default -> out.append(' ').append(formatScalar(field.getValue())).append('\n');
             }
         }
     }
@@ -62,22 +62,22 @@ public final class YamlWriter {
                     out.append('\n');
                     writeItems(arr.values(), indent + 2, out);
                 }
-                default -> out.append(' ').append(scalar(value)).append('\n');
+                default -> out.append(' ').append(formatScalar(value)).append('\n');
             }
         }
     }
 
     /** Formats a scalar, or an empty object or array. */
-    private static String scalar(Json json) {
+    private static String formatScalar(Json json) {
         return switch (json) {
             case Json.Text text -> quoteIfNeeded(text.value());
             case Json.Null none -> "null";
-            default -> JsonWriter.line(json);
+            default -> JsonWriter.compact(json);
         };
     }
 
     private static String quoteIfNeeded(String text) {
-        boolean plain = PLAIN.matcher(text).matches() && !KEYWORD.matcher(text).matches();
-        return plain ? text : JsonWriter.line(new Json.Text(text));
+        boolean isPlain = PLAIN_SCALAR.matcher(text).matches() && !KEYWORD.matcher(text).matches();
+        return isPlain ? text : JsonWriter.compact(new Json.Text(text));
     }
 }

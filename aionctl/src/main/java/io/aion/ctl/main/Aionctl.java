@@ -20,9 +20,9 @@ public final class Aionctl {
 
     /** Runs one command, and exits. */
     public static void main(String[] args) {
-        HeapWatch.start();
-        PrintStream out = utf8(FileDescriptor.out);
-        PrintStream err = utf8(FileDescriptor.err);
+        HeapWatcher.start();
+        PrintStream out = utf8Stream(FileDescriptor.out);
+        PrintStream err = utf8Stream(FileDescriptor.err);
         // The file descriptors 0, 1 and 2 are standard input, output and error.
         Env env = new Env(
                 System.in,
@@ -33,14 +33,14 @@ public final class Aionctl {
                 Terminal.isTerminal(2),
                 System.getenv(),
                 Clock.systemUTC());
-        int code = Commands.execute(env, args);
+        int exitCode = CommandTree.execute(env, args);
         out.flush();
         err.flush();
-        System.exit(code);
+        System.exit(exitCode);
     }
 
     /** Forces UTF-8, because the output has non-ASCII symbols and small devices often use the locale "C". */
-    private static PrintStream utf8(FileDescriptor descriptor) {
+    private static PrintStream utf8Stream(FileDescriptor descriptor) {
         return new PrintStream(
                 new BufferedOutputStream(new FileOutputStream(descriptor), 1 << 16), false, StandardCharsets.UTF_8);
     }

@@ -14,7 +14,7 @@ final class CompletionCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        env().out().print(AutoComplete.bash("aionctl", Commands.line(env())));
+        env().out().print(AutoComplete.bash("aionctl", CommandTree.build(env())));
         return ExitCode.OK.code();
     }
 }

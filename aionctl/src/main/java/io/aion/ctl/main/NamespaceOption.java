@@ -11,24 +11,24 @@ import java.util.Map;
  * Moves {@code -n NAMESPACE} from the arguments into an environment variable. picocli can't handle this option: it may
  * appear anywhere, as with kubectl, and {@code -n 2} after a command means an instance number.
  */
-record NamespaceOption(Env env, List<String> rest) {
+record NamespaceOption(Env env, List<String> remainingArgs) {
 
     static NamespaceOption extract(Env env, String... args) {
         Map<String, String> variables = new HashMap<>(env.variables());
-        List<String> rest = new ArrayList<>();
+        List<String> remainingArgs = new ArrayList<>();
         for (int i = 0; i < args.length; i++) {
-            String[] option = args[i].split("=", 2);
-            boolean attached = option.length == 2;
+            String[] nameAndValue = args[i].split("=", 2);
+            boolean hasInlineValue = nameAndValue.length == 2;
             // The value follows "=", or is the next argument.
-            String value = attached ? option[1] : i + 1 < args.length ? args[i + 1] : "";
+            String value = hasInlineValue ? nameAndValue[1] : i + 1 < args.length ? args[i + 1] : "";
             boolean isNamespace =
-                    option[0].equals("--namespace") || (option[0].equals("-n") && (i == 0 || !value.matches("\\d+")));
-            if (isNamespace && value.matches("[a-z0-9][a-z0-9-]*") && !rest.contains("--")) {
-                variables.put(Kubectl.NAMESPACE, value);
+                    nameAndValue[0].equals("--namespace") || (nameAndValue[0].equals("-n") && (i == 0 || !value.matches("\\d+")));
+            if (isNamespace && value.matches("[a-z0-9][a-z0-9-]*") && !remainingArgs.contains("--")) {
+                variables.put(Kubectl.NAMESPACE_VARIABLE, value);
                 // Skip the value if it is a separate argument.
-                i += attached ? 0 : 1;
+                i += hasInlineValue ? 0 : 1;
             } else {
-                rest.add(args[i]);
+                remainingArgs.add(args[i]);
             }
         }
         return new NamespaceOption(
@@ -41,6 +41,6 @@ record NamespaceOption(Env env, List<String> rest) {
                         env.errIsTerminal(),
                         variables,
                         env.clock()),
-                rest);
+                remainingArgs);
     }
 }

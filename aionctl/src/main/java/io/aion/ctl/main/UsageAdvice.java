@@ -44,11 +44,11 @@ final class UsageAdvice {
             "--yes",
             "--all");
 
-    private static final String THEN_APPLY = " in services.yml, then: aionctl apply -f services.yml";
-    private static final String STOP_HINT = "to end a microservice, remove it" + THEN_APPLY;
-    private static final String START_HINT = "to start a microservice with AION, add 'startup: yes'" + THEN_APPLY;
+    private static final String APPLY_HINT_SUFFIX = " in services.yml, then: aionctl apply -f services.yml";
+    private static final String STOP_HINT = "to end a microservice, remove it" + APPLY_HINT_SUFFIX;
+    private static final String START_HINT = "to start a microservice with AION, add 'startup: yes'" + APPLY_HINT_SUFFIX;
     private static final String ADD_HINT =
-            "add the microservice" + THEN_APPLY + ". 'aionctl new service' writes a new one";
+            "add the microservice" + APPLY_HINT_SUFFIX + ". 'aionctl new service' writes a new one";
     private static final String EXEC_HINT =
             "a microservice is a process of this machine, or a pod of Kubernetes; 'aionctl describe NAME' shows which";
     private static final String RELOAD_HINT = "AION reads its services.yml again whenever it changes";
@@ -56,11 +56,11 @@ final class UsageAdvice {
             "use the editor of the web page (aionctl web), or change your services.yml and apply it";
 
     /** Hints for commands of kubectl, docker and systemctl that aionctl does not have. */
-    private static final Map<String, String> COMMANDS = Map.ofEntries(
+    private static final Map<String, String> COMMAND_HINTS = Map.ofEntries(
             entry(
                     "kill",
                     "'aionctl restart NAME' ends a microservice and starts it again. To end it for good, remove it"
-                            + THEN_APPLY),
+                            + APPLY_HINT_SUFFIX),
             entry("stop", STOP_HINT),
             entry("delete", STOP_HINT),
             entry("rm", STOP_HINT),
@@ -75,7 +75,7 @@ final class UsageAdvice {
             entry("enable", START_HINT),
             entry("create", ADD_HINT),
             entry("run", ADD_HINT),
-            entry("scale", "change 'scale'" + THEN_APPLY),
+            entry("scale", "change 'scale'" + APPLY_HINT_SUFFIX),
             entry("edit", EDIT_HINT),
             entry("set", EDIT_HINT),
             entry("patch", EDIT_HINT),
@@ -88,13 +88,13 @@ final class UsageAdvice {
             entry("get secrets", "secrets are files in AION_HOME/secrets, and AION never shows them"),
             entry("get logs", "use: aionctl logs NAME"));
 
-    private static final String TIMES_HINT = "the page Logs (aionctl web) shows the time of each line";
+    private static final String TIMESTAMPS_HINT = "the page Logs (aionctl web) shows the time of each line";
     private static final String NAMESPACE_HINT = "write a namespace behind it, such as prj";
 
     /** Hints for options of kubectl, docker and journalctl. A key is an option, optionally preceded by its command. */
-    private static final Map<String, String> OPTIONS = Map.of(
-            "logs --timestamps", TIMES_HINT,
-            "logs -t", TIMES_HINT,
+    private static final Map<String, String> OPTION_HINTS = Map.of(
+            "logs --timestamps", TIMESTAMPS_HINT,
+            "logs -t", TIMESTAMPS_HINT,
             "logs -u", "write the name without it: aionctl logs NAME",
             "rollback --to-revision", "write the revision without it, as 'aionctl get revisions' lists it",
             "-n", NAMESPACE_HINT,
@@ -104,7 +104,7 @@ final class UsageAdvice {
     private UsageAdvice() {}
 
     /** Returns the lines to print for a usage error. */
-    static List<String> of(ParameterException error) {
+    static List<String> linesFor(ParameterException error) {
         CommandSpec command = error.getCommandLine().getCommandSpec();
         String help = "see: " + command.qualifiedName() + " --help";
         if (!(error instanceof UnmatchedArgumentException unmatched)
@@ -116,26 +116,26 @@ final class UsageAdvice {
         String prefix = (command.qualifiedName() + " ").substring("aionctl ".length());
         if (word.startsWith("-")) {
             String option = word.replaceFirst("=.*", "");
-            Optional<String> advice = Optional.ofNullable(OPTIONS.getOrDefault(prefix + option, OPTIONS.get(option)))
-                    .or(() -> nearest(option, longOptions(command)).map(near -> "did you mean " + near + "?"));
-            return lines("'" + command.qualifiedName() + "' has no option '" + option + "'", advice, help);
+            Optional<String> advice = Optional.ofNullable(OPTION_HINTS.getOrDefault(prefix + option, OPTION_HINTS.get(option)))
+                    .or(() -> nearest(option, longOptions(command)).map(suggestion -> "did you mean " + suggestion + "?"));
+            return formatError("'" + command.qualifiedName() + "' has no option '" + option + "'", advice, help);
         }
         if (command.subcommands().isEmpty()) {
             return List.of(
                     "aionctl: '" + command.qualifiedName() + "' does not take the argument '" + word + "'", help);
         }
         Collection<String> names = command.subcommands().keySet();
-        Optional<String> advice = Optional.ofNullable(COMMANDS.get(prefix + word))
-                .or(() -> nearest(word, names).map(near -> "did you mean: aionctl " + prefix + near + "?"));
-        return lines(
+        Optional<String> advice = Optional.ofNullable(COMMAND_HINTS.get(prefix + word))
+                .or(() -> nearest(word, names).map(suggestion -> "did you mean: aionctl " + prefix + suggestion + "?"));
+        return formatError(
                 "there is no command '" + prefix + word + "'",
                 advice,
                 "the commands are: " + String.join(", ", names) + "\n" + help);
     }
 
-    private static List<String> lines(String problem, Optional<String> advice, String otherwise) {
+    private static List<String> formatError(String problem, Optional<String> advice, String fallback) {
         return advice.map(text -> List.of("aionctl: " + problem + "; " + text))
-                .orElse(List.of("aionctl: " + problem, otherwise));
+                .orElse(List.of("aionctl: " + problem, fallback));
     }
 
     /** Returns the word that the user has probably misspelt, or abbreviated to at least three letters. */

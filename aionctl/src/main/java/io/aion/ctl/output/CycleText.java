@@ -22,31 +22,31 @@ public final class CycleText {
     public static String onTimePercent(Json cycle) {
         return cycle.isNull()
                 ? ""
-                : cycle.at("onTime").isNull() ? "-" : plain(cycle.at("onTime").number(0)) + "%";
+                : cycle.at("onTime").isNull() ? "-" : formatNumber(cycle.at("onTime").number(0)) + "%";
     }
 
     /** Returns whether more cycles are late than the goal allows. */
-    public static boolean belowGoal(Json cycle) {
+    public static boolean isBelowGoal(Json cycle) {
         return cycle.at("belowGoal").isTrue();
     }
 
     /** Formats the on-time percentage, the goal and the longest delay on one line. */
-    public static String line(Json cycle) {
-        String length = length(cycle.at("cycleMs").number(0));
+    public static String summaryLine(Json cycle) {
+        String length = formatLength(cycle.at("cycleMs").number(0));
         return (cycle.at("onTime").isNull()
                         ? "cycle of " + length + ": "
                         : onTimePercent(cycle) + " on time for " + length + ", ")
-                + verdict(cycle);
+                + goalStatus(cycle);
     }
 
     /** Formats the goal and the longest delay. */
-    public static String verdict(Json cycle) {
-        String jump = cycle.at("clockJumpedAt").isNull() ? "" : "; a clock jumped";
+    public static String goalStatus(Json cycle) {
+        String clockNote = cycle.at("clockJumpedAt").isNull() ? "" : "; a clock jumped";
         if (cycle.at("onTime").isNull()) {
-            return "not measured yet" + jump;
+            return "not measured yet" + clockNote;
         }
-        return (belowGoal(cycle) ? "below its goal of " : "goal ")
-                + plain(cycle.at("goal").number(0)) + "%; longest " + longest(cycle) + jump;
+        return (isBelowGoal(cycle) ? "below its goal of " : "goal ")
+                + formatNumber(cycle.at("goal").number(0)) + "%; longest " + longestDelay(cycle) + clockNote;
     }
 
     /** Formats all statistics, and adds advice if the goal is missed. */
@@ -54,14 +54,14 @@ public final class CycleText {
         if (cycle.isNull()) {
             return List.of();
         }
-        List<String> lines = new ArrayList<>(List.of(line(cycle)));
+        List<String> lines = new ArrayList<>(List.of(summaryLine(cycle)));
         Json delays = cycle.at("delays");
         if (!delays.isNull()) {
             lines.add(cycle.text("late") + " of " + cycle.text("cycles") + " cycles late in the last "
-                    + Ages.of(Duration.ofSeconds((long) cycle.at("seconds").number(0)))
-                    + "; delay p50 " + millis(delays.at("p50Ms")) + ", p99 " + millis(delays.at("p99Ms"))
-                    + ", p99.9 " + millis(delays.at("p999Ms")) + "; longest at "
-                    + Ages.timeOfDay(delays.text("longestAt")));
+                    + TimeText.duration(Duration.ofSeconds((long) cycle.at("seconds").number(0)))
+                    + "; delay p50 " + formatMillis(delays.at("p50Ms")) + ", p99 " + formatMillis(delays.at("p99Ms"))
+                    + ", p99.9 " + formatMillis(delays.at("p999Ms")) + "; longest at "
+                    + TimeText.timeOfDay(delays.text("longestAt")));
         }
         List<Json> causes = cycle.items("causes");
         causes.forEach(cause -> lines.add("  " + cause.text("late") + " " + causeText(cause.text("cause"), cycle)));
@@ -70,17 +70,17 @@ public final class CycleText {
         }
         if (!cycle.at("clockJumpedAt").isNull()) {
             lines.add("A clock jumped at "
-                    + Ages.timeOfDay(cycle.text("clockJumpedAt"))
+                    + TimeText.timeOfDay(cycle.text("clockJumpedAt"))
                     + ". The cycles of those seconds are not counted.");
         }
-        if (belowGoal(cycle) && !causes.isEmpty()) {
+        if (isBelowGoal(cycle) && !causes.isEmpty()) {
             lines.add("To do: " + advice(causes.getFirst().text("cause")));
         }
         return lines.stream().map(Table::printable).toList();
     }
 
     /** Returns the display name for a cause of delays. */
-    public static String cause(String code) {
+    public static String causeName(String code) {
         return switch (code) {
             case "queue" -> "the queue";
             case "handler" -> "its handler";
@@ -93,18 +93,18 @@ public final class CycleText {
     }
 
     /** Formats a cycle length as in services.yml, such as {@code 10ms}. */
-    public static String length(double millis) {
-        return millis < 1_000 ? plain(millis) + "ms" : plain(millis / 1_000) + "s";
+    public static String formatLength(double millis) {
+        return millis < 1_000 ? formatNumber(millis) + "ms" : formatNumber(millis / 1_000) + "s";
     }
 
     /** Formats a number without trailing zeros. */
-    public static String plain(double number) {
+    public static String formatNumber(double number) {
         return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
     }
 
-    private static String longest(Json cycle) {
+    private static String longestDelay(Json cycle) {
         String cause = cycle.text("delays", "longestCause");
-        return millis(cycle.at("delays", "longestMs")) + (cause.isEmpty() ? "" : " (" + cause(cause) + ")");
+        return formatMillis(cycle.at("delays", "longestMs")) + (cause.isEmpty() ? "" : " (" + causeName(cause) + ")");
     }
 
     /**
@@ -112,13 +112,13 @@ public final class CycleText {
      * "rival" names the busiest other program.
      */
     private static String causeText(String code, Json cycle) {
-        String rival = cycle.text("rival");
+        String busiestProgram = cycle.text("rival");
         return switch (code) {
             case "queue" -> "waited in the queue";
             case "handler" -> "waited for its handler";
             case "program" -> "were sent late by the program itself";
             case "standstill" -> "passed while it stood still";
-            case "core" -> "had no free core" + (rival.isEmpty() ? "" : "; the busiest other program was " + rival);
+            case "core" -> "had no free core" + (busiestProgram.isEmpty() ? "" : "; the busiest other program was " + busiestProgram);
             case "collector" -> "waited for its garbage collector";
             default -> code;
         };
@@ -140,7 +140,7 @@ public final class CycleText {
         };
     }
 
-    private static String millis(Json millis) {
-        return Ages.millis(millis.number(Double.NaN)) + " ms";
+    private static String formatMillis(Json millis) {
+        return TimeText.millis(millis.number(Double.NaN)) + " ms";
     }
 }

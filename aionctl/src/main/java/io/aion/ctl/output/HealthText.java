@@ -15,14 +15,14 @@ public final class HealthText {
     private HealthText() {}
 
     /** Formats a health alert from {@code GET /api/health}, with its reason and suggested fix. */
-    public static List<String> lines(Json trouble) {
-        String worker = trouble.text("worker");
-        String since = trouble.text("since").replaceFirst("\\.\\d+", "");
-        String fix = trouble.text("cure");
+    public static List<String> alertLines(Json alert) {
+        String worker = alert.text("worker");
+        String since = alert.text("since").replaceFirst("\\.\\d+", "");
+        String fix = alert.text("cure");
         return Stream.of(
-                        (worker.isEmpty() ? "this device" : worker) + ": " + trouble.text("text")
+                        (worker.isEmpty() ? "this device" : worker) + ": " + alert.text("text")
                                 + (since.isEmpty() ? "" : " (since " + since + ")"),
-                        "  " + trouble.text("reason"),
+                        "  " + alert.text("reason"),
                         fix.isEmpty() ? "" : "  To do: " + fix)
                 .filter(line -> !line.isBlank())
                 .map(Table::printable)
@@ -30,16 +30,16 @@ public final class HealthText {
     }
 
     /** Formats the age of a worker's last report. Returns an empty string if there is none. */
-    public static String age(Json worker) {
-        return worker.at("ageMs").isNull() ? "" : duration(worker.at("ageMs"));
+    public static String reportAge(Json worker) {
+        return worker.at("ageMs").isNull() ? "" : formatDuration(worker.at("ageMs"));
     }
 
     /** Summarizes the last report of an unreachable worker. */
-    public static String lastKnown(Json worker) {
+    public static String lastKnownStatus(Json worker) {
         Json health = worker.at("health");
         return health.isNull()
                 ? "nothing is known of it since the master started"
-                : age(worker) + " ago: " + health.text("headline") + ", "
+                : reportAge(worker) + " ago: " + health.text("headline") + ", "
                         + health.text("waiting") + " waiting, "
                         + health.text("dead") + " parked";
     }
@@ -51,7 +51,7 @@ public final class HealthText {
     }
 
     /** Describes a worker's health alert and its reason. Returns an empty string if the worker is healthy. */
-    public static String trouble(Json worker) {
+    public static String describeAlert(Json worker) {
         Json health = worker.at("health");
         if (health.text("trouble").isEmpty()) {
             return "";
@@ -59,19 +59,19 @@ public final class HealthText {
         String reason = health.text("reason");
         return health.text("headline")
                 + (isUnreachable(worker)
-                        ? " (" + age(worker) + " ago)"
-                        : " (for " + duration(health.at("troubleMs")) + ")")
+                        ? " (" + reportAge(worker) + " ago)"
+                        : " (for " + formatDuration(health.at("troubleMs")) + ")")
                 + (reason.isEmpty() ? "" : ": " + reason);
     }
 
     /** Returns a sort key that puts the least healthy entries of {@code GET /api/workers} first. */
-    public static int rank(Json worker) {
+    public static int sortRank(Json worker) {
         String severity = isUnreachable(worker) ? "away" : worker.text("health", "severity");
-        int rank = List.of("bad", "warn", "away").indexOf(severity);
+        int severityRank = List.of("bad", "warn", "away").indexOf(severity);
         // Workers without their current configuration get rank 3: after the three severities, and before the healthy
         // workers.
-        boolean lacksPart = List.of("refused", "held", "removed").contains(worker.text("state"));
-        return rank >= 0 ? rank : lacksPart ? 3 : 4;
+        boolean lacksConfiguration = List.of("refused", "held", "removed").contains(worker.text("state"));
+        return severityRank >= 0 ? severityRank : lacksConfiguration ? 3 : 4;
     }
 
     /**
@@ -83,7 +83,7 @@ public final class HealthText {
         return worker.text("state").equals("away") || worker.at("ageMs").number(0) > 30_000;
     }
 
-    private static String duration(Json millis) {
-        return Ages.of(Duration.ofMillis((long) millis.number(0)));
+    private static String formatDuration(Json millis) {
+        return TimeText.duration(Duration.ofMillis((long) millis.number(0)));
     }
 }

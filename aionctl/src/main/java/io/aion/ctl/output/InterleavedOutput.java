@@ -12,7 +12,7 @@ public final class InterleavedOutput {
     /** The prefix of the source that printed last, whose line may be incomplete. */
     private String lastPrefix = "";
 
-    private boolean midLine;
+    private boolean isMidLine;
 
     public InterleavedOutput(PrintStream out) {
         this.out = out;
@@ -21,18 +21,18 @@ public final class InterleavedOutput {
     /** The output of one instance. Not thread-safe. */
     public final class Source {
         private final String prefix;
-        private boolean afterCr;
+        private boolean endedWithCr;
 
         private Source(String prefix) {
             this.prefix = prefix;
         }
 
         /** Prints a chunk of output, converting line breaks to Unix style. */
-        public void add(String chunk) {
+        public void write(String chunk) {
             // A CRLF may be split across two chunks. Its CR has already ended the line, so drop the LF.
-            String rest = afterCr && chunk.startsWith("\n") ? chunk.substring(1) : chunk;
-            afterCr = chunk.endsWith("\r");
-            print(prefix, rest.replace("\r\n", "\n").replace('\r', '\n'));
+            String text = endedWithCr && chunk.startsWith("\n") ? chunk.substring(1) : chunk;
+            endedWithCr = chunk.endsWith("\r");
+            print(prefix, text.replace("\r\n", "\n").replace('\r', '\n'));
         }
 
         /** Terminates this source's partial line, because a reconnected stream repeats that line. */
@@ -46,33 +46,33 @@ public final class InterleavedOutput {
     }
 
     /** Creates a source whose lines get the given prefix. */
-    public Source source(String prefix) {
+    public Source createSource(String prefix) {
         return new Source(prefix);
     }
 
     /** Terminates the last line if it is incomplete. */
     public synchronized void endLine() {
-        if (midLine) {
+        if (isMidLine) {
             out.println();
-            midLine = false;
+            isMidLine = false;
         }
     }
 
     private synchronized void print(String prefix, String text) {
-        int from = 0;
-        while (from < text.length()) {
-            int end = text.indexOf('\n', from);
-            String line = text.substring(from, end < 0 ? text.length() : end);
+        int start = 0;
+        while (start < text.length()) {
+            int newlineIndex = text.indexOf('\n', start);
+            String line = text.substring(start, newlineIndex < 0 ? text.length() : newlineIndex);
             if (!lastPrefix.equals(prefix)) {
                 endLine();
             }
-            out.print(midLine ? line : prefix + line);
+            out.print(isMidLine ? line : prefix + line);
             lastPrefix = prefix;
-            midLine = end < 0;
-            if (!midLine) {
+            isMidLine = newlineIndex < 0;
+            if (!isMidLine) {
                 out.println();
             }
-            from = end < 0 ? text.length() : end + 1;
+            start = newlineIndex < 0 ? text.length() : newlineIndex + 1;
         }
     }
 }

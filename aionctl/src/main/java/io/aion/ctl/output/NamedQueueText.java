@@ -18,11 +18,11 @@ public final class NamedQueueText {
     public static String line(Json queue) {
         String state = queue.text("state");
         String reason = queue.text("reason");
-        return names(queue.at("writers")) + " -> " + names(queue.at("readers")) + "  by "
+        return joinNames(queue.at("writers")) + " -> " + joinNames(queue.at("readers")) + "  by "
                 + queue.text("queue") + " (" + queue.text("virtualHost") + ")"
                 + (queue.at("messages").isNull() ? "" : ", waiting " + queue.text("messages"))
-                + rate(queue.at("publishRate"), "in")
-                + rate(queue.at("deliverRate"), "out")
+                + formatRate(queue.at("publishRate"), "in")
+                + formatRate(queue.at("deliverRate"), "out")
                 + (state.equals("ok") ? "" : ", " + state)
                 + (reason.isEmpty() ? "" : ": " + reason);
     }
@@ -31,7 +31,7 @@ public final class NamedQueueText {
      * Returns the queues that have a writer or reader in services.yml. Omits "bridges", the helper queues through which
      * AION logs the messages of a microservice with {@code traced: yes}.
      */
-    public static List<Json> select(Json queues) {
+    public static List<Json> filter(Json queues) {
         return queues.items().stream()
                 .filter(queue -> !queue.text("state").equals("bridge"))
                 .filter(queue -> !queue.items("writers").isEmpty()
@@ -40,18 +40,18 @@ public final class NamedQueueText {
     }
 
     /** Returns the queues that a microservice writes to or reads from. */
-    public static List<Json> select(Json queues, String service) {
-        return select(queues).stream()
+    public static List<Json> filter(Json queues, String service) {
+        return filter(queues).stream()
                 .filter(queue -> queue.at("writers").texts().contains(service)
                         || queue.at("readers").texts().contains(service))
                 .toList();
     }
 
-    private static String names(Json names) {
+    private static String joinNames(Json names) {
         return names.items().isEmpty() ? NOBODY : String.join(",", names.texts());
     }
 
-    private static String rate(Json rate, String direction) {
+    private static String formatRate(Json rate, String direction) {
         return rate.isNull() ? "" : ", " + String.format(Locale.ROOT, "%.1f", rate.number(0)) + "/s " + direction;
     }
 }

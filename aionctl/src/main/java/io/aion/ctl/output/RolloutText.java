@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  */
 public final class RolloutText {
 
-    private static final int MAX_NAMES = 10;
+    private static final int MAX_NAMES_SHOWN = 10;
 
     private RolloutText() {}
 
@@ -23,38 +23,38 @@ public final class RolloutText {
         }
         List<String> lines = new ArrayList<>(List.of(Table.printable(rollout.text("summary")), ""));
         // In a header, ">" right-aligns the column.
-        Table steps = new Table("STEP", "STATE", "SIZE>", "DEVICES");
+        Table stepTable = new Table("STEP", "STATE", "SIZE>", "DEVICES");
         for (Json step : rollout.items("steps")) {
             String note = step.text("note");
-            steps.row(
+            stepTable.addRow(
                     step.text("name"),
                     step.text("state"),
                     step.text("size"),
-                    names(step.at("devices")) + (note.isEmpty() ? "" : " (" + note + ")"));
+                    joinNames(step.at("devices")) + (note.isEmpty() ? "" : " (" + note + ")"));
         }
-        lines.addAll(steps.lines(width));
-        Table figures = new Table("SERVICE", "FIGURE", "NOW>", "BEFORE>", "OTHERS>", "VERDICT");
+        lines.addAll(stepTable.lines(width));
+        Table metricTable = new Table("SERVICE", "FIGURE", "NOW>", "BEFORE>", "OTHERS>", "VERDICT");
         // "evidence" lists the compared metrics, and "figure" is a metric's name.
-        for (Json row : rollout.items("evidence")) {
-            String reason = row.text("reason");
-            figures.row(
-                    row.text("microservice"),
-                    row.text("figure").replace("givenUp", "given up"),
-                    value(row, "now"),
-                    value(row, "before"),
-                    value(row, "others"),
-                    row.at("worse").isTrue() ? "worse" + (reason.isEmpty() ? "" : ": " + reason) : "ok");
+        for (Json metric : rollout.items("evidence")) {
+            String reason = metric.text("reason");
+            metricTable.addRow(
+                    metric.text("microservice"),
+                    metric.text("figure").replace("givenUp", "given up"),
+                    formatMetric(metric, "now"),
+                    formatMetric(metric, "before"),
+                    formatMetric(metric, "others"),
+                    metric.at("worse").isTrue() ? "worse" + (reason.isEmpty() ? "" : ": " + reason) : "ok");
         }
         if (!rollout.items("evidence").isEmpty()) {
             lines.add("");
-            lines.addAll(figures.lines(width));
+            lines.addAll(metricTable.lines(width));
         }
         if (!rollout.items("away").isEmpty()) {
-            lines.addAll(List.of("", Table.printable("Away, and not compared: " + names(rollout.at("away")))));
+            lines.addAll(List.of("", Table.printable("Away, and not compared: " + joinNames(rollout.at("away")))));
         }
         if (!rollout.items("held").isEmpty()) {
             lines.addAll(
-                    List.of("", Table.printable("Held, so each keeps what it runs: " + names(rollout.at("held")))));
+                    List.of("", Table.printable("Held, so each keeps what it runs: " + joinNames(rollout.at("held")))));
         }
         return lines;
     }
@@ -64,7 +64,7 @@ public final class RolloutText {
         List<String> lines = new ArrayList<>();
         if (rollout.at("givenUp") instanceof Json.Obj devices) {
             devices.fields().keySet().stream()
-                    .limit(MAX_NAMES)
+                    .limit(MAX_NAMES_SHOWN)
                     .map(device -> "Failed kanban are in the dead-letter queue on " + device
                             + ". To send them again: aionctl dead resend --all --device " + device)
                     .map(Table::printable)
@@ -75,12 +75,12 @@ public final class RolloutText {
     }
 
     /** Formats a metric with its unit. {@code givenUp} is the fraction of kanban that went to the dead-letter queue. */
-    private static String value(Json row, String column) {
-        if (row.at(column).isNull()) {
+    private static String formatMetric(Json metric, String column) {
+        if (metric.at(column).isNull()) {
             return "";
         }
-        double value = Double.parseDouble(row.text(column));
-        return switch (row.text("figure")) {
+        double value = Double.parseDouble(metric.text(column));
+        return switch (metric.text("figure")) {
             case "givenUp" -> String.format(Locale.ROOT, "%.1f %%", 100 * value);
             case "rate" -> String.format(Locale.ROOT, "%.1f/s", value);
             case "time" -> String.format(Locale.ROOT, "%.0f ms", value);
@@ -88,9 +88,9 @@ public final class RolloutText {
         };
     }
 
-    private static String names(Json devices) {
-        int more = devices.items().size() - MAX_NAMES;
-        return devices.items().stream().limit(MAX_NAMES).map(Json::text).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "");
+    private static String joinNames(Json devices) {
+        int hiddenCount = devices.items().size() - MAX_NAMES_SHOWN;
+        return devices.items().stream().limit(MAX_NAMES_SHOWN).map(Json::text).collect(Collectors.joining(", "))
+                + (hiddenCount > 0 ? " and " + hiddenCount + " more" : "");
     }
 }

@@ -10,14 +10,14 @@ public final class Sizes {
     private Sizes() {}
 
     /** Formats a size in decimal units with at most three digits, such as {@code 4.1 GB}. */
-    public static String of(double bytes) {
-        int unit = 0;
+    public static String format(double bytes) {
+        int unitIndex = 0;
         double size = bytes;
         // The thresholds allow for rounding: 999.5 would print as "1000", and 9.95 as "10.0".
-        while (size >= 999.5 && unit < UNITS.length - 1) {
+        while (size >= 999.5 && unitIndex < UNITS.length - 1) {
             size /= 1_000;
-            unit++;
+            unitIndex++;
         }
-        return String.format(Locale.ROOT, unit > 0 && size < 9.95 ? "%.1f %s" : "%.0f %s", size, UNITS[unit]);
+        return String.format(Locale.ROOT, unitIndex > 0 && size < 9.95 ? "%.1f %s" : "%.0f %s", size, UNITS[unitIndex]);
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  */
 public final class Table {
 
-    private static final int MIN_COLUMN = 8;
+    private static final int MIN_COLUMN_WIDTH = 8;
 
     private final List<String> headers;
     private final List<List<String>> rows = new ArrayList<>();
@@ -25,16 +25,16 @@ public final class Table {
     }
 
     /** Adds a row, which must have one cell per column. */
-    public void row(String... cells) {
+    public void addRow(String... cells) {
         if (cells.length != headers.size()) {
             throw new IllegalArgumentException(cells.length + " cells for " + headers.size() + " columns");
         }
         rows.add(new ArrayList<>(Stream.of(cells).map(Table::printable).toList()));
     }
 
-    /** Removes the given columns unless {@code wanted} is true. Call it after adding the last row. */
-    public Table keepIf(boolean wanted, String... columns) {
-        if (!wanted) {
+    /** Removes the given columns unless {@code condition} is true. Call it after adding the last row. */
+    public Table keepColumnsIf(boolean condition, String... columns) {
+        if (!condition) {
             for (String header : columns) {
                 int column = headers.indexOf(header);
                 headers.remove(column);
@@ -44,70 +44,70 @@ public final class Table {
         return this;
     }
 
-    /** Returns the {@link #lines}, or only {@code none} if there are no rows. */
-    public List<String> linesOr(String none, int width) {
-        return rows.isEmpty() ? List.of(none) : lines(width);
+    /** Returns the {@link #lines}, or only {@code emptyText} if there are no rows. */
+    public List<String> linesOr(String emptyText, int width) {
+        return rows.isEmpty() ? List.of(emptyText) : lines(width);
     }
 
     /** Returns the header and the rows, fitted to the width. */
     public List<String> lines(int width) {
-        int[] widths = widths(width);
+        int[] widths = fitColumnWidths(width);
         List<String> lines = new ArrayList<>();
-        lines.add(line(headers.stream().map(Table::title).toList(), widths));
-        rows.forEach(row -> lines.add(line(row, widths)));
+        lines.add(formatRow(headers.stream().map(Table::withoutMarker).toList(), widths));
+        rows.forEach(row -> lines.add(formatRow(row, widths)));
         return lines;
     }
 
     /** Truncates a text to a width, with an ellipsis. */
-    public static String cut(String text, int width) {
-        if (Columns.width(text) <= width) {
+    public static String truncate(String text, int width) {
+        if (TextWidth.width(text) <= width) {
             return text;
         }
-        return width <= 1 ? "" : text.substring(0, Columns.prefixLength(text, width - 1)) + "…";
+        return width <= 1 ? "" : text.substring(0, TextWidth.prefixLength(text, width - 1)) + "…";
     }
 
     /** Replaces line breaks and control characters, so that a text is safe to print. */
     public static String printable(String text) {
-        boolean clean = text.chars().noneMatch(Character::isISOControl);
-        return clean ? text : text.replaceAll("\\s*\\R\\s*", " | ").replaceAll("\\p{Cc}", "·");
+        boolean isClean = text.chars().noneMatch(Character::isISOControl);
+        return isClean ? text : text.replaceAll("\\s*\\R\\s*", " | ").replaceAll("\\p{Cc}", "·");
     }
 
-    private int[] widths(int width) {
+    private int[] fitColumnWidths(int maxWidth) {
         int[] widths = new int[headers.size()];
         for (int i = 0; i < widths.length; i++) {
-            widths[i] = title(headers.get(i)).length();
+            widths[i] = withoutMarker(headers.get(i)).length();
             for (List<String> row : rows) {
-                widths[i] = Math.max(widths[i], Columns.width(row.get(i)));
+                widths[i] = Math.max(widths[i], TextWidth.width(row.get(i)));
             }
         }
-        int excess = totalWidth(widths) - width;
+        int excess = totalWidth(widths) - maxWidth;
         while (excess > 0) {
             int last = widths.length - 1;
-            boolean lastFirst =
-                    widths[last] > MIN_COLUMN && !isRightAligned(headers.get(last)) && !isFixed(headers.get(last));
-            int column = lastFirst ? last : widest(widths);
-            int cut = column < 0 ? 0 : Math.min(excess, widths[column] - MIN_COLUMN);
-            if (cut <= 0) {
+            boolean canShrinkLast =
+                    widths[last] > MIN_COLUMN_WIDTH && !isRightAligned(headers.get(last)) && !isFixed(headers.get(last));
+            int column = canShrinkLast ? last : widestShrinkableColumn(widths);
+            int reduction = column < 0 ? 0 : Math.min(excess, widths[column] - MIN_COLUMN_WIDTH);
+            if (reduction <= 0) {
                 break;
             }
-            widths[column] -= cut;
-            excess -= cut;
+            widths[column] -= reduction;
+            excess -= reduction;
         }
         return widths;
     }
 
-    private String line(List<String> cells, int[] widths) {
+    private String formatRow(List<String> cells, int[] widths) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < widths.length; i++) {
-            String cell = cut(cells.get(i), widths[i]);
-            String space = " ".repeat(Math.max(0, widths[i] - Columns.width(cell)));
-            line.append(i == 0 ? "" : "  ").append(isRightAligned(headers.get(i)) ? space + cell : cell + space);
+            String cell = truncate(cells.get(i), widths[i]);
+            String padding = " ".repeat(Math.max(0, widths[i] - TextWidth.width(cell)));
+            line.append(i == 0 ? "" : "  ").append(isRightAligned(headers.get(i)) ? padding + cell : cell + padding);
         }
         return line.toString().stripTrailing();
     }
 
     /** Returns the index of the widest column that may be truncated, or -1. */
-    private int widest(int[] widths) {
+    private int widestShrinkableColumn(int[] widths) {
         int widest = -1;
         for (int i = 0; i < widths.length; i++) {
             if (!isFixed(headers.get(i)) && (widest < 0 || widths[i] > widths[widest])) {
@@ -122,7 +122,7 @@ public final class Table {
         return 2 * (widths.length - 1) + Arrays.stream(widths).sum();
     }
 
-    private static String title(String header) {
+    private static String withoutMarker(String header) {
         return isRightAligned(header) || isFixed(header) ? header.substring(0, header.length() - 1) : header;
     }
 

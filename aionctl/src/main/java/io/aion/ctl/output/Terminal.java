@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 public final class Terminal {
 
     /** The width to use when tables must not be truncated. */
-    public static final int UNLIMITED = 100_000;
+    public static final int UNLIMITED_WIDTH = 100_000;
 
     private static final int DEFAULT_WIDTH = 80;
     private static final int DEFAULT_HEIGHT = 24;
@@ -45,13 +45,13 @@ public final class Terminal {
 
     /** Returns the terminal's current size. Falls back to {@code COLUMNS} and {@code LINES}, and then to 80 x 24. */
     public static Size size(Map<String, String> variables) {
-        int width = number(variables.getOrDefault("COLUMNS", ""), DEFAULT_WIDTH);
-        int height = number(variables.getOrDefault("LINES", ""), DEFAULT_HEIGHT);
+        int width = parsePositive(variables.getOrDefault("COLUMNS", ""), DEFAULT_WIDTH);
+        int height = parsePositive(variables.getOrDefault("LINES", ""), DEFAULT_HEIGHT);
         // In a systemd service or a container, the terminal may not be the controlling terminal /dev/tty.
         for (String terminal : new String[] {"/dev/tty", "/dev/stderr", "/dev/stdout"}) {
-            String[] answer = sttySize(new File(terminal));
-            if (answer.length == 2 && number(answer[1], 0) > 0) {
-                return new Size(number(answer[1], width), number(answer[0], height));
+            String[] rowsAndColumns = sttySize(new File(terminal));
+            if (rowsAndColumns.length == 2 && parsePositive(rowsAndColumns[1], 0) > 0) {
+                return new Size(parsePositive(rowsAndColumns[1], width), parsePositive(rowsAndColumns[0], height));
             }
         }
         return new Size(width, height);
@@ -64,8 +64,8 @@ public final class Terminal {
                     .redirectInput(terminal)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            String answer = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            return stty.waitFor(1, TimeUnit.SECONDS) ? answer.strip().split(" ") : new String[0];
+            String output = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            return stty.waitFor(1, TimeUnit.SECONDS) ? output.strip().split(" ") : new String[0];
         } catch (IOException e) {
             // No terminal, or no stty.
             return new String[0];
@@ -75,7 +75,7 @@ public final class Terminal {
         }
     }
 
-    private static int number(String text, int fallback) {
+    private static int parsePositive(String text, int fallback) {
         try {
             int number = Integer.parseInt(text.strip());
             return number > 0 ? number : fallback;

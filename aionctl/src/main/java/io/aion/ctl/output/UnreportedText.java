@@ -12,11 +12,11 @@ public final class UnreportedText {
      * Returns a headline and details if a row of the live status counts unreported kanban. Otherwise returns an empty
      * list.
      */
-    public static List<String> lines(Json line) {
-        return line.at("unreported").number(0) == 0
+    public static List<String> lines(Json row) {
+        return row.at("unreported").number(0) == 0
                 ? List.of()
                 : List.of(
-                        "took " + line.text("unreported")
+                        "took " + row.text("unreported")
                                 + " kanban and reported none. If its handler fails, see why: aionctl dead list",
                         "A program without AION's client never reports. Its fields arrive inside \"metadata\",",
                         "as in {\"metadata\": {\"id\": 7}}. See docs/clients/amqp.md#without-a-client.");

@@ -1,7 +1,7 @@
 package io.aion.ctl.top;
 
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.NamedQueueText;
 import io.aion.ctl.output.Table;
@@ -34,10 +34,10 @@ public final class BoardView {
     private static final String YELLOW = "\u001B[33m";
     private static final String GREEN = "\u001B[32m";
 
-    /** The terminal width from which all columns are shown. Below {@link #MEDIUM}, further columns are hidden. */
-    private static final int WIDE = 104;
+    /** The terminal width from which all columns are shown. Below {@link #MEDIUM_TERMINAL_WIDTH}, further columns are hidden. */
+    private static final int WIDE_TERMINAL_WIDTH = 104;
 
-    private static final int MEDIUM = 78;
+    private static final int MEDIUM_TERMINAL_WIDTH = 78;
     /** The maximum number of lines below the table for notes, healthy cycles and named queues. */
     private static final int MAX_FOOTER_LINES = 8;
 
@@ -45,18 +45,18 @@ public final class BoardView {
 
     private final Json board;
     private final List<Json> queues;
-    private final Map<String, Json> states = new HashMap<>();
-    private final String alarm;
-    private final boolean colour;
+    private final Map<String, Json> instancesByName = new HashMap<>();
+    private final String warning;
+    private final boolean useColour;
 
-    private BoardView(Json board, Json services, Json queues, String alarm, boolean colour) {
+    private BoardView(Json board, Json services, Json queues, String warning, boolean useColour) {
         this.board = board;
-        this.queues = NamedQueueText.select(queues);
-        this.alarm = alarm;
-        this.colour = colour;
+        this.queues = NamedQueueText.filter(queues);
+        this.warning = warning;
+        this.useColour = useColour;
         for (Json service : services.items()) {
             for (Json instance : service.items("instances")) {
-                states.putIfAbsent(service.text("name") + "-" + instance.text("number"), instance);
+                instancesByName.putIfAbsent(service.text("name") + "-" + instance.text("number"), instance);
             }
         }
     }
@@ -67,15 +67,15 @@ public final class BoardView {
      * @param board the live status from status-kanban
      * @param services the instances from the service broker, or {@link Json#NULL} if unavailable
      * @param queues the queues that services.yml names in {@code env}, or {@link Json#NULL} if unavailable
-     * @param alarm a warning to show, such as why RabbitMQ blocks publishers, or an empty string
+     * @param warning a warning to show, such as why RabbitMQ blocks publishers, or an empty string
      */
-    public static List<String> lines(
-            Json board, Json services, Json queues, String alarm, Terminal.Size size, boolean colour) {
-        return new BoardView(board, services, queues, alarm, colour).lines(size);
+    public static List<String> render(
+            Json board, Json services, Json queues, String warning, Terminal.Size size, boolean useColour) {
+        return new BoardView(board, services, queues, warning, useColour).render(size);
     }
 
     /** Returns one line for each problem of an instance, without colours or truncation. */
-    public static List<String> troubles(Json board, Json services) {
+    public static List<String> problems(Json board, Json services) {
         return new BoardView(board, services, Json.NULL, "", false).problemLines(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
@@ -83,7 +83,7 @@ public final class BoardView {
      * Formats the totals on one line. A hop is the time that a kanban takes from its sender to its receiver. The JSON
      * field {@code hopsAreStarts} is true if every hop so far included the wait for its receiver to start.
      */
-    public static String line(Json board) {
+    public static String totalsLine(Json board) {
         Json totals = board.at("totals");
         return timeOfDay(board.at("at")) + "  kanban " + totals.text("kanban")
                 + "  lost " + (totals.at("lossUnknownSince").isNull() ? orDash(totals.at("lost")) : "unknown")
@@ -91,8 +91,8 @@ public final class BoardView {
                 + "  dead " + orDash(totals.at("dead"))
                 + "  unrouted " + orDash(totals.at("unrouted"))
                 + (totals.at("hopsAreStarts").isTrue() ? "  wait for start p50 " : "  hop p50 ")
-                + Ages.millis(totals.at("hopP50Ms").number(Double.NaN))
-                + " ms  p99 " + Ages.millis(totals.at("hopP99Ms").number(Double.NaN)) + " ms"
+                + TimeText.millis(totals.at("hopP50Ms").number(Double.NaN))
+                + " ms  p99 " + TimeText.millis(totals.at("hopP99Ms").number(Double.NaN)) + " ms"
                 + (totals.at("reordered").number(0) > 0 ? "  reordered " + totals.text("reordered") : "")
                 + (totals.at("repeated").number(0) > 0 ? "  repeated " + totals.text("repeated") : "")
                 + (totals.at("unlogged").number(0) > 0 ? "  unlogged " + totals.text("unlogged") : "");
@@ -105,34 +105,34 @@ public final class BoardView {
      * the table. The footer must leave 8 lines. The table's rows get the rest, except for 3 lines: the totals, the
      * header and "… and N more".
      */
-    private List<String> lines(Terminal.Size size) {
+    private List<String> render(Terminal.Size size) {
         List<Json> rows = board.items("services");
-        List<String> table = table(rows, size.width()).lines(size.width());
+        List<String> tableLines = buildTable(rows, size.width()).lines(size.width());
         List<String> problems = new ArrayList<>();
-        if (!alarm.isEmpty() && size.height() > 5) {
-            problems.add(colourize(Table.cut(Table.printable(alarm), size.width()), RED));
+        if (!warning.isEmpty() && size.height() > 5) {
+            problems.add(colourize(Table.truncate(Table.printable(warning), size.width()), RED));
         }
         problems.addAll(problemLines(size.width(), Math.clamp(size.height() - 6L - problems.size(), 0, 5)));
-        int spare = Math.clamp(size.height() - 8 - problems.size(), 0, MAX_FOOTER_LINES);
-        List<String> footer = Stream.concat(unreported(), cycles(false))
-                .limit(spare)
-                .map(text -> Table.cut(Table.printable(text), size.width()))
+        int maxFooterLines = Math.clamp(size.height() - 8 - problems.size(), 0, MAX_FOOTER_LINES);
+        List<String> footer = Stream.concat(unreportedLines(), cycleLines(false))
+                .limit(maxFooterLines)
+                .map(text -> Table.truncate(Table.printable(text), size.width()))
                 .collect(Collectors.toCollection(ArrayList::new));
-        footer.addAll(queueLines(size.width(), spare - footer.size()));
+        footer.addAll(queueLines(size.width(), maxFooterLines - footer.size()));
         List<String> lines = new ArrayList<>();
         Json totals = board.at("totals");
-        boolean bad = !totals.at("lossUnknownSince").isNull()
+        boolean hasFailedKanban = !totals.at("lossUnknownSince").isNull()
                 || totals.at("lost").number(0)
                                 + totals.at("dead").number(0)
                                 + totals.at("unrouted").number(0)
                         > 0;
         // The totals are red if kanban may be lost or have failed, yellow for other problems, and otherwise green.
         lines.add(colourize(
-                Table.cut(line(board), size.width()), BOLD + (bad ? RED : problems.isEmpty() ? GREEN : YELLOW)));
-        lines.add(colourize(Table.cut(table.getFirst(), size.width()), BOLD));
+                Table.truncate(totalsLine(board), size.width()), BOLD + (hasFailedKanban ? RED : problems.isEmpty() ? GREEN : YELLOW)));
+        lines.add(colourize(Table.truncate(tableLines.getFirst(), size.width()), BOLD));
         int maxRows = Math.max(1, size.height() - 3 - problems.size() - footer.size());
         for (int i = 0; i < rows.size() && i < maxRows; i++) {
-            lines.add(colourize(Table.cut(table.get(i + 1), size.width()), colourOf(rows.get(i))));
+            lines.add(colourize(Table.truncate(tableLines.get(i + 1), size.width()), colourOf(rows.get(i))));
         }
         if (rows.size() > maxRows) {
             lines.add("… and " + (rows.size() - maxRows) + " more");
@@ -143,75 +143,75 @@ public final class BoardView {
     }
 
     /** Formats the named queues. If they do not all fit, shows those with the most messages. */
-    private List<String> queueLines(int width, int limit) {
+    private List<String> queueLines(int width, int maxLines) {
         List<String> lines = new ArrayList<>();
-        Comparator<Json> waiting =
+        Comparator<Json> mostMessagesFirst =
                 Comparator.comparingDouble(queue -> -queue.at("messages").number(0));
-        List<Json> shown = queues.size() <= limit
+        List<Json> shownQueues = queues.size() <= maxLines
                 ? queues
-                : queues.stream().sorted(waiting).limit(Math.max(0, limit - 1)).toList();
-        for (Json queue : shown) {
+                : queues.stream().sorted(mostMessagesFirst).limit(Math.max(0, maxLines - 1)).toList();
+        for (Json queue : shownQueues) {
             String state = queue.text("state");
             lines.add(colourize(
-                    Table.cut(Table.printable(NamedQueueText.line(queue)), width),
+                    Table.truncate(Table.printable(NamedQueueText.line(queue)), width),
                     state.equals("fault") ? RED : state.equals("ok") ? "" : DIM));
         }
-        if (limit > 0 && queues.size() > limit) {
-            lines.add(Table.cut("… and " + (queues.size() - shown.size()) + " more queues", width));
+        if (maxLines > 0 && queues.size() > maxLines) {
+            lines.add(Table.truncate("… and " + (queues.size() - shownQueues.size()) + " more queues", width));
         }
         return lines;
     }
 
-    private Table table(List<Json> rows, int width) {
+    private Table buildTable(List<Json> rows, int width) {
         // In a header, ">" right-aligns the column.
         Table table = new Table(
                 "SERVICE", "NO>", "STATE", "IN>", "OUT>", "IN/S>", "OUT/S>", "P50 MS>", "P99 MS>", "WAITING>", "AGE>");
         for (Json row : rows) {
             // Parentheses in the IN column mark kanban that the instance consumed but did not report as handled.
-            table.row(
+            table.addRow(
                     row.text("service"),
                     row.text("number"),
                     instanceOf(row).text("state"),
                     row.at("unreported").number(0) > 0 ? "(" + row.text("unreported") + ")" : row.text("in"),
                     row.text("out"),
-                    rate(row.at("inRate")),
-                    rate(row.at("outRate")),
-                    Ages.millis(row.at("hopP50Ms").number(Double.NaN)),
-                    Ages.millis(row.at("hopP99Ms").number(Double.NaN)),
+                    formatRate(row.at("inRate")),
+                    formatRate(row.at("outRate")),
+                    TimeText.millis(row.at("hopP50Ms").number(Double.NaN)),
+                    TimeText.millis(row.at("hopP99Ms").number(Double.NaN)),
                     orDash(row.at("waiting")),
                     row.at("ageMs").isNull()
                             ? "-"
-                            : Ages.of(Duration.ofMillis((long) row.at("ageMs").number(0))));
+                            : TimeText.duration(Duration.ofMillis((long) row.at("ageMs").number(0))));
         }
-        return table.keepIf(width >= WIDE, "IN>", "IN/S>").keepIf(width >= MEDIUM, "STATE", "P50 MS>", "AGE>");
+        return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "IN>", "IN/S>").keepColumnsIf(width >= MEDIUM_TERMINAL_WIDTH, "STATE", "P50 MS>", "AGE>");
     }
 
     /** Returns the warning for a row whose queue keeps growing. */
-    public static String fallsBehind(Json row) {
+    public static String backlogWarning(Json row) {
         return "falls behind: more and more kanban wait since " + timeOfDay(row.at("growingSince")) + ", now "
                 + orDash(row.at("waiting"));
     }
 
     /** Formats the problems of all instances, even those without a table row. Failures come before delays. */
-    private List<String> problemLines(int width, int limit) {
-        Stream<String> failing = states.entrySet().stream()
+    private List<String> problemLines(int width, int maxLines) {
+        Stream<String> failureLines = instancesByName.entrySet().stream()
                 .filter(entry -> isFailing(entry.getValue()))
                 .sorted(Map.Entry.comparingByKey())
                 .map(entry -> entry.getKey() + " " + entry.getValue().text("state") + ": "
                         + entry.getValue().text("reason"));
-        Stream<String> slow = board.items("services").stream()
+        Stream<String> backlogLines = board.items("services").stream()
                 .filter(row -> !row.at("growingSince").isNull() && !isFailing(instanceOf(row)))
-                .map(row -> row.text("service") + "-" + row.text("number") + " " + fallsBehind(row));
+                .map(row -> row.text("service") + "-" + row.text("number") + " " + backlogWarning(row));
         return Stream.concat(
-                        failing.map(text -> colourize(Table.cut(Table.printable(text), width), RED)),
-                        Stream.concat(slow, cycles(true))
-                                .map(text -> colourize(Table.cut(Table.printable(text), width), YELLOW)))
-                .limit(limit)
+                        failureLines.map(text -> colourize(Table.truncate(Table.printable(text), width), RED)),
+                        Stream.concat(backlogLines, cycleLines(true))
+                                .map(text -> colourize(Table.truncate(Table.printable(text), width), YELLOW)))
+                .limit(maxLines)
                 .toList();
     }
 
     /** Returns a line for each instance that consumes kanban but reports none as handled. */
-    private Stream<String> unreported() {
+    private Stream<String> unreportedLines() {
         return board.items("services").stream()
                 .flatMap(row -> UnreportedText.lines(row).stream()
                         .limit(1)
@@ -219,10 +219,10 @@ public final class BoardView {
     }
 
     /** Returns a line for each cycle that misses its goal or, if {@code belowGoal} is false, for each that meets it. */
-    private Stream<String> cycles(boolean belowGoal) {
+    private Stream<String> cycleLines(boolean belowGoal) {
         return board.items("cycles").stream()
-                .filter(cycle -> CycleText.belowGoal(cycle) == belowGoal)
-                .map(cycle -> cycle.text("service") + "-" + cycle.text("number") + " " + CycleText.line(cycle));
+                .filter(cycle -> CycleText.isBelowGoal(cycle) == belowGoal)
+                .map(cycle -> cycle.text("service") + "-" + cycle.text("number") + " " + CycleText.summaryLine(cycle));
     }
 
     /**
@@ -250,14 +250,14 @@ public final class BoardView {
 
     /** Returns the service broker's description of a row's instance, or {@link Json#NULL}. */
     private Json instanceOf(Json row) {
-        return states.getOrDefault(row.text("service") + "-" + row.text("number"), Json.NULL);
+        return instancesByName.getOrDefault(row.text("service") + "-" + row.text("number"), Json.NULL);
     }
 
     private String colourize(String text, String ansiCode) {
-        return colour && !ansiCode.isEmpty() ? ansiCode + text + RESET : text;
+        return useColour && !ansiCode.isEmpty() ? ansiCode + text + RESET : text;
     }
 
-    private static String rate(Json rate) {
+    private static String formatRate(Json rate) {
         return rate.isNull() ? "-" : String.format(Locale.ROOT, "%.1f", rate.number(0));
     }
 
@@ -266,10 +266,10 @@ public final class BoardView {
     }
 
     /** Extracts {@code HH:mm:ss} from an ISO 8601 time, which AION writes in UTC. */
-    private static String timeOfDay(Json iso) {
-        String at = iso.text();
-        int time = at.indexOf('T');
+    private static String timeOfDay(Json isoTime) {
+        String text = isoTime.text();
+        int separatorIndex = text.indexOf('T');
         // The "T" and the 8 characters of HH:mm:ss add up to 9.
-        return time >= 0 && at.length() >= time + 9 ? at.substring(time + 1, time + 9) : at;
+        return separatorIndex >= 0 && text.length() >= separatorIndex + 9 ? text.substring(separatorIndex + 1, separatorIndex + 9) : text;
     }
 }

@@ -16,7 +16,7 @@ public final class StartingInstances {
     private static final int MAX_SHOWN = 4;
 
     /** Reads the output of instances. */
-    public interface LastLine {
+    public interface LastLineReader {
         /** Returns the last line that an instance has printed, or an empty string. */
         String read(String service, String number);
     }
@@ -30,7 +30,7 @@ public final class StartingInstances {
      * @param board the live status from status-kanban
      * @param services the instances from the service broker, or {@link Json#NULL} if unavailable
      */
-    public static List<String> lines(Json board, Json services, LastLine output) {
+    public static List<String> lastOutputLines(Json board, Json services, LastLineReader reader) {
         List<String> lines = new ArrayList<>();
         for (Json service : services.items()) {
             String name = service.text("name");
@@ -38,10 +38,10 @@ public final class StartingInstances {
                 String number = instance.text("number");
                 if (lines.size() < MAX_SHOWN
                         && instance.text("state").equals("running")
-                        && isAwaited(board, name, number)) {
-                    String last = message(output.read(name, number).strip());
-                    if (!last.isEmpty()) {
-                        lines.add(Table.printable(name + "-" + number + " last printed: " + last));
+                        && isStillStarting(board, name, number)) {
+                    String lastMessage = extractMessage(reader.read(name, number).strip());
+                    if (!lastMessage.isEmpty()) {
+                        lines.add(Table.printable(name + "-" + number + " last printed: " + lastMessage));
                     }
                 }
             }
@@ -50,7 +50,7 @@ public final class StartingInstances {
     }
 
     /** Returns a line with the cause for each instance that is failing and has neither handled nor sent a kanban. */
-    public static List<String> failed(Json board, Json services) {
+    public static List<String> startFailures(Json board, Json services) {
         return services.items().stream()
                 .flatMap(service -> service.items("instances").stream())
                 .filter(instance -> switch (instance.text("state")) {
@@ -67,7 +67,7 @@ public final class StartingInstances {
                 .toList();
     }
 
-    private static boolean isAwaited(Json board, String service, String number) {
+    private static boolean isStillStarting(Json board, String service, String number) {
         return board.at("totals").at("kanban").number(0) == 0
                 || board.items("services").stream()
                         .anyMatch(row -> row.text("service").equals(service)
@@ -80,7 +80,7 @@ public final class StartingInstances {
      * Extracts the message from a JSON log line, because the whole line would be cut off at the terminal's edge.
      * Returns other lines unchanged.
      */
-    private static String message(String line) {
+    private static String extractMessage(String line) {
         try {
             String message = line.startsWith("{") ? JsonReader.read(line).text("message") : "";
             return message.isEmpty() ? line : message;

@@ -45,12 +45,12 @@ class NarrowTerminalTest {
               "metadata":{"result":{"class":"bolt"},"load":0.93,"host":"日本"}}]}\
             """.formatted(ID, FLOW));
         GetKanbanCommand command = belowRoot(new GetKanbanCommand());
-        assertThat(command.lines(answer, 80))
+        assertThat(command.formatLines(answer, 80))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80))
                 .last()
                 .asString()
                 .startsWith("119s  host-sensor  default  " + FLOW + "  {\"");
-        assertThat(command.lines(answer, 1_000).getLast()).contains(FLOW, ID, "2026-11-22T11:58:00.000001Z", "日本");
+        assertThat(command.formatLines(answer, 1_000).getLast()).contains(FLOW, ID, "2026-11-22T11:58:00.000001Z", "日本");
     }
 
     @Test
@@ -58,7 +58,7 @@ class NarrowTerminalTest {
         Json answer = JsonReader.read("""
             [{"id":"%s","virtualHost":"/","queue":"dead","service":"load-watch","number":1,"reason":"failed 5 times: no room","at":"t","trail":{"flow":"%s"}}]\
             """.formatted(ID, FLOW));
-        assertThat(belowRoot(new DeadListCommand()).lines(answer, 80))
+        assertThat(belowRoot(new DeadListCommand()).formatLines(answer, 80))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80))
                 .last()
                 .asString()
@@ -71,10 +71,10 @@ class NarrowTerminalTest {
             {"name":"watch","instances":[],"nextService":{},"queues":[],
              "board":[{"service":"watch","number":1,"in":3,"out":3,"waiting":0,"lastOut":{"key":"default","flow":"%s"}}]}\
             """.formatted(FLOW));
-        assertThat(belowRoot(new DescribeCommand()).lines(answer, 80))
+        assertThat(belowRoot(new DescribeCommand()).formatLines(answer, 80))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80))
                 .contains("  last flow of 1: " + FLOW);
-        assertThat(String.join("\n", belowRoot(new DescribeCommand()).lines(answer, 200)))
+        assertThat(String.join("\n", belowRoot(new DescribeCommand()).formatLines(answer, 200)))
                 .contains(FLOW);
     }
 
@@ -83,7 +83,7 @@ class NarrowTerminalTest {
         Json answer = JsonReader.read("""
             {"flow":"%s","hops":[{"id":"%s","parents":[],"service":"host-sensor","number":1,"key":"default","sent":"2026-11-22T11:58:00.000001Z","hopMs":0.5,"workMs":12.5,"metadata":{"load":0.93}}]}\
             """.formatted(FLOW, ID));
-        assertThat(belowRoot(new TraceCommand()).lines(answer, 80))
+        assertThat(belowRoot(new TraceCommand()).formatLines(answer, 80))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80))
                 .last()
                 .asString()
@@ -93,9 +93,9 @@ class NarrowTerminalTest {
     @Test
     void charactersThatTakeTwoColumnsCountTwice() {
         Table table = new Table("NAME", "REASON");
-        table.row("カメラ", "写真がありません");
+        table.addRow("カメラ", "写真がありません");
         assertThat(table.lines(18)).isEqualTo(List.of("NAME    REASON", "カメラ  写真があ…"));
-        assertThat(Table.cut("日本語", 5)).isEqualTo("日本…");
+        assertThat(Table.truncate("日本語", 5)).isEqualTo("日本…");
     }
 
     private static <T extends Subcommand> T belowRoot(T command) {

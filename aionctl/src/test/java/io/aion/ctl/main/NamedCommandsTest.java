@@ -92,9 +92,9 @@ class NamedCommandsTest {
     private static void accept(Code code, List<String> words) {
         try {
             String[] rest = NamespaceOption.extract(nobody(), words.toArray(String[]::new))
-                    .rest()
+                    .remainingArgs()
                     .toArray(String[]::new);
-            Commands.line(nobody(), rest).parseArgs(rest);
+            CommandTree.build(nobody(), rest).parseArgs(rest);
         } catch (MissingParameterException e) {
             assertThat(code.whole()).as("%s: %s", code, e.getMessage()).isFalse();
         } catch (ParameterException e) {

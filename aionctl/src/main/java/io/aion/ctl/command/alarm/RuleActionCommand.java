@@ -27,7 +27,7 @@ public abstract class RuleActionCommand extends AionCommand {
     private @Nullable String value;
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     /** Adds the fields that are specific to this action to the request. */
     Json withActionFields(Json request) {
@@ -39,7 +39,7 @@ public abstract class RuleActionCommand extends AionCommand {
         String action = spec.name();
         Json request = new Json.Obj(Map.of("service", Json.of(rule)))
                 .with("value", value == null ? Json.NULL : Json.of(value));
-        device.target(api).send("POST", "/api/board/alarms/" + action, withActionFields(request));
+        deviceOption.targetApi(api).send("POST", "/api/board/alarms/" + action, withActionFields(request));
         env().println("sent to " + rule + ": " + action + (value == null ? "" : " " + value));
         return ExitCode.OK;
     }
@@ -56,7 +56,7 @@ public abstract class RuleActionCommand extends AionCommand {
     public static final class Shelve extends RuleActionCommand {
 
         @Option(names = "--for", required = true, paramLabel = "TIME", description = "Such as 30m or 8h; at most 30d.")
-        private String length = "";
+        private String duration = "";
 
         @Option(
                 names = "--reason",
@@ -67,7 +67,7 @@ public abstract class RuleActionCommand extends AionCommand {
 
         @Override
         Json withActionFields(Json request) {
-            return request.with("duration", Json.of(length)).with("reason", Json.of(reason));
+            return request.with("duration", Json.of(duration)).with("reason", Json.of(reason));
         }
     }
 

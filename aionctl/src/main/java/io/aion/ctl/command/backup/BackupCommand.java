@@ -26,13 +26,13 @@ import picocli.CommandLine.Parameters;
                 + " AION_HOME/secrets/backup-passphrase, else asks for it or reads it from standard input.")
 public final class BackupCommand extends Subcommand {
 
-    private static final String NOTICE = "backup-failed";
+    private static final String FAILURE_NOTICE = "backup-failed";
 
     @Parameters(
             paramLabel = "PLACE",
             arity = "0..1",
             description = "A new file, a folder, or - for standard output. Default: the current folder.")
-    private Path place = Path.of("");
+    private Path destination = Path.of("");
 
     @Option(
             names = "--with-log",
@@ -45,61 +45,61 @@ public final class BackupCommand extends Subcommand {
             description =
                     "For regular backups into a folder: deletes this device's older ones beyond COUNT, and raises a"
                             + " health alert on failure.")
-    private @Nullable Integer keep;
+    private @Nullable Integer keepCount;
 
     @Override
     public Integer call() {
-        if (keep != null && keep < 1) {
-            throw CommandFailedException.usage("--keep takes 1 or more, not " + keep);
+        if (keepCount != null && keepCount < 1) {
+            throw CommandFailedException.usage("--keep takes 1 or more, not " + keepCount);
         }
         BackupSource source = new BackupSource(env(), withLog);
         Instant now = env().clock().instant().truncatedTo(ChronoUnit.SECONDS);
         try {
-            if (place.toString().equals("-")) {
-                stream(source, now);
+            if (destination.toString().equals("-")) {
+                writeToStdout(source, now);
             } else {
-                write(source, place.toAbsolutePath().normalize(), now);
+                writeToFile(source, destination.toAbsolutePath().normalize(), now);
             }
             return ExitCode.OK.code();
         } catch (IOException e) {
-            throw reportFailure(CommandFailedException.failed(LocalHome.reason(e)));
+            throw reportFailure(CommandFailedException.failed(LocalHome.describe(e)));
         } catch (RuntimeException e) {
             throw reportFailure(e);
         }
     }
 
-    private void stream(BackupSource source, Instant now) throws IOException {
-        String note = source.content(now, true).writeTo(env().out());
+    private void writeToStdout(BackupSource source, Instant now) throws IOException {
+        String note = source.prepareContent(now, true).writeTo(env().out());
         if (env().out().checkError()) {
             throw new IOException("standard output did not take the whole backup");
         }
-        env().say(note);
+        env().printErr(note);
     }
 
-    private void write(BackupSource source, Path target, Instant now) throws IOException {
-        String device = source.deviceName();
-        boolean intoFolder = keep != null || Files.isDirectory(target);
+    private void writeToFile(BackupSource source, Path target, Instant now) throws IOException {
+        String deviceName = source.deviceName();
+        boolean intoFolder = keepCount != null || Files.isDirectory(target);
         Path parent = intoFolder ? target : target.resolve("..").normalize();
         // Do not create the folder, because it may belong on a disk that is not mounted.
         if (!Files.isDirectory(parent)) {
             throw new IOException("there is no folder " + parent);
         }
-        BackupFolder folder = new BackupFolder(parent, device);
-        Path file = intoFolder ? folder.file(now) : target;
+        BackupFolder folder = new BackupFolder(parent, deviceName);
+        Path file = intoFolder ? folder.pathFor(now) : target;
         if (!intoFolder && Files.exists(file)) {
             throw CommandFailedException.refused(file + " exists; name a new file, or a folder");
         }
         if (isLocal()) {
             LocalHome.of(env()).requireMounted(parent);
         }
-        String note = folder.write(file, source.content(now, false));
-        if (keep != null) {
-            folder.prune(keep, file);
+        String note = folder.write(file, source.prepareContent(now, false));
+        if (keepCount != null) {
+            folder.prune(keepCount, file);
         }
         env().println(file.toString());
-        env().say(Sizes.of((double) Files.size(file)) + ". " + note);
+        env().printErr(Sizes.format((double) Files.size(file)) + ". " + note);
         if (isLocal()) {
-            LocalHome.of(env()).removeNotice(NOTICE);
+            LocalHome.of(env()).removeNotice(FAILURE_NOTICE);
         }
     }
 
@@ -113,11 +113,11 @@ public final class BackupCommand extends Subcommand {
      */
     private RuntimeException reportFailure(RuntimeException failure) {
         try {
-            if (keep != null && isLocal()) {
-                LocalHome.of(env()).leaveNotice(NOTICE, "The backup failed: " + failure.getMessage());
+            if (keepCount != null && isLocal()) {
+                LocalHome.of(env()).writeNotice(FAILURE_NOTICE, "The backup failed: " + failure.getMessage());
             }
         } catch (IOException e) {
-            env().say("aionctl: AION can't be told of the failure: " + LocalHome.reason(e));
+            env().printErr("aionctl: AION can't be told of the failure: " + LocalHome.describe(e));
         }
         return failure;
     }

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
-import io.aion.ctl.Subprocess;
+import io.aion.ctl.SubprocessResult;
 import io.aion.ctl.backup.Backup;
-import io.aion.ctl.backup.BackupFolder.Content;
+import io.aion.ctl.backup.BackupFolder.BackupContent;
 import io.aion.ctl.backup.DeviceFolders;
 import io.aion.ctl.cluster.BackupPod;
 import io.aion.ctl.cluster.Kubectl;
@@ -30,22 +30,22 @@ record BackupSource(Env env, boolean withLog) {
      * Returns the device's name for backup files. It includes an id, because cloned devices often share a host name.
      */
     String deviceName() throws IOException {
-        Optional<Kubectl> cluster = Kubectl.of(env);
-        if (cluster.isPresent()) {
-            return clusterName(cluster.get().namespace(), cluster.get().token());
+        Optional<Kubectl> kubectl = Kubectl.of(env);
+        if (kubectl.isPresent()) {
+            return clusterDeviceName(kubectl.get().namespace(), kubectl.get().readToken());
         }
-        DeviceFolders device = device();
-        if (device.cluster().isPresent()) {
-            return clusterName(
-                    device.namespace(),
+        DeviceFolders folders = folders();
+        if (folders.cluster().isPresent()) {
+            return clusterDeviceName(
+                    folders.namespace(),
                     Files.readString(home().resolve("token")).strip());
         }
-        Path file = device.servers().resolve("id");
-        String id = Files.readString(file).strip();
+        Path idFile = folders.serversDir().resolve("id");
+        String id = Files.readString(idFile).strip();
         // The id becomes part of a file name that other users can see. If this runs as root and the id file is a link
         // to a private file, that name would reveal the file's content. So accept only a valid id.
         if (!id.matches("\\w{1,16}")) {
-            throw new IOException(file + " holds no id");
+            throw new IOException(idFile + " holds no id");
         }
         return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst() + "-" + id;
     }
@@ -55,23 +55,23 @@ record BackupSource(Env env, boolean withLog) {
      *
      * @param preferStdin whether a passphrase on standard input takes precedence over the stored one
      */
-    Content content(Instant now, boolean preferStdin) throws IOException {
+    BackupContent prepareContent(Instant now, boolean preferStdin) throws IOException {
         List<String> arguments = withLog ? List.of("backup", "-", "--with-log") : List.of("backup", "-");
-        Optional<Kubectl> cluster = Kubectl.of(env);
-        if (cluster.isPresent()) {
-            String typed = readPassphrase();
-            return out -> new BackupPod(cluster.get()).backup(typed, arguments, out);
+        Optional<Kubectl> kubectl = Kubectl.of(env);
+        if (kubectl.isPresent()) {
+            String typedPassphrase = readPassphrase();
+            return out -> new BackupPod(kubectl.get()).backup(typedPassphrase, arguments, out);
         }
-        DeviceFolders device = device();
+        DeviceFolders folders = folders();
         // An empty string means that the stored passphrase is used.
-        String typed =
-                preferStdin || device.cluster().isPresent() || !Files.exists(passphraseFile()) ? readPassphrase() : "";
+        String typedPassphrase =
+                preferStdin || folders.cluster().isPresent() || !Files.exists(passphraseFile()) ? readPassphrase() : "";
         if (System.getProperty("user.name").equals("root") && (int) Files.getAttribute(home(), "unix:uid") != 0) {
-            return out -> Subprocess.run(asOwner(arguments), new ByteArrayInputStream(typed.getBytes(UTF_8)), out)
+            return out -> SubprocessResult.run(commandAsOwner(arguments), new ByteArrayInputStream(typedPassphrase.getBytes(UTF_8)), out)
                     .stderrOrThrow();
         }
-        String passphrase = typed.isEmpty() ? storedPassphrase() : typed;
-        return out -> "It leaves out:\n  " + String.join("\n  ", Backup.write(device, out, passphrase, withLog, now));
+        String passphrase = typedPassphrase.isEmpty() ? storedPassphrase() : typedPassphrase;
+        return out -> "It leaves out:\n  " + String.join("\n  ", Backup.write(folders, out, passphrase, withLog, now));
     }
 
     /**
@@ -79,7 +79,7 @@ record BackupSource(Env env, boolean withLog) {
      * the paths in services.yml and the passphrase. If root made the backup, the owner could get any file included, and
      * then decrypt it.
      */
-    private ProcessBuilder asOwner(List<String> arguments) throws IOException {
+    private ProcessBuilder commandAsOwner(List<String> arguments) throws IOException {
         ProcessBuilder aionctl = new ProcessBuilder(
                 "setsid",
                 "--wait",
@@ -100,24 +100,24 @@ record BackupSource(Env env, boolean withLog) {
 
     private String storedPassphrase() throws IOException {
         String text = Files.exists(passphraseFile()) ? TextEncoding.text(Files.readAllBytes(passphraseFile())) : "";
-        String place = device().cluster().isPresent()
+        String location = folders().cluster().isPresent()
                 ? "the Secret aion-backup for the nightly one"
                 : passphraseFile().toString();
         return text.lines()
                 .findFirst()
                 .filter(line -> !line.isEmpty())
                 .orElseThrow(() -> CommandFailedException.usage(
-                        "a backup needs a passphrase; type it, or write it into " + place));
+                        "a backup needs a passphrase; type it, or write it into " + location));
     }
 
-    private DeviceFolders device() throws IOException {
-        Optional<DeviceFolders> pod = LocalHome.ofPod(env);
+    private DeviceFolders folders() throws IOException {
+        Optional<DeviceFolders> podFolders = LocalHome.podFolders(env);
         Path settings = Path.of(env.variables().getOrDefault("AION_SETTINGS", "/etc/aion/aion.properties"));
-        return pod.isPresent() ? pod.get() : DeviceFolders.existing(home(), settings);
+        return podFolders.isPresent() ? podFolders.get() : DeviceFolders.detect(home(), settings);
     }
 
     private String readPassphrase() {
-        return StandardInput.secret(env, "Passphrase", true);
+        return StandardInput.readSecret(env, "Passphrase", true);
     }
 
     private Path passphraseFile() {
@@ -132,7 +132,7 @@ record BackupSource(Env env, boolean withLog) {
      * Returns the namespace plus a short hash of the token. The namespace alone is not unique, because most clusters
      * use the default, {@code prj}. The hash does not reveal the token.
      */
-    private static String clusterName(String namespace, String token) {
+    private static String clusterDeviceName(String namespace, String token) {
         return namespace + "-"
                 + UUID.nameUUIDFromBytes(token.getBytes(UTF_8)).toString().substring(0, 8);
     }

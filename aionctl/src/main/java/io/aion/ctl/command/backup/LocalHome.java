@@ -38,7 +38,7 @@ record LocalHome(Path root) {
     }
 
     /** Returns the device's folders if aionctl runs in a backup or restore pod, and otherwise empty. */
-    static Optional<DeviceFolders> ofPod(Env env) {
+    static Optional<DeviceFolders> podFolders(Env env) {
         return Optional.of(env.variable("AION_POD_NAMESPACE"))
                 .filter(namespace -> !namespace.isEmpty())
                 .map(namespace -> new DeviceFolders.Cluster(namespace, URI.create(env.variable("AION_REDIS_URL"))))
@@ -52,19 +52,19 @@ record LocalHome(Path root) {
      * @throws IOException if the folder used to be on a separate disk, and no longer is
      */
     void requireMounted(Path folder) throws IOException {
-        Path list = root.resolve(".backup-disks");
-        String known = Files.isRegularFile(list, NOFOLLOW_LINKS) ? read(list) : "";
-        boolean wasSeparate = known.lines().anyMatch(folder.toString()::equals);
+        Path listFile = root.resolve(".backup-disks");
+        String recordedFolders = Files.isRegularFile(listFile, NOFOLLOW_LINKS) ? read(listFile) : "";
+        boolean wasSeparate = recordedFolders.lines().anyMatch(folder.toString()::equals);
         boolean isSeparate =
                 !List.of(fileSystemId(root), fileSystemId(Path.of("/"))).contains(fileSystemId(folder));
         if (wasSeparate && !isSeparate) {
             throw new IOException(
-                    folder + " was on another disk, and is now on the device's own. Mount that disk, or delete " + list
+                    folder + " was on another disk, and is now on the device's own. Mount that disk, or delete " + listFile
                             + " if this is meant");
         }
         // Do not fail if the home has become read-only: that is when a backup matters most.
         if (isSeparate && !wasSeparate && Files.isWritable(root)) {
-            replace(list, known + folder + "\n");
+            replace(listFile, recordedFolders + folder + "\n");
         }
     }
 
@@ -80,10 +80,10 @@ record LocalHome(Path root) {
     }
 
     /** Writes a notice file, which AION later publishes as a kanban (message). */
-    void leaveNotice(String name, String text) throws IOException {
+    void writeNotice(String name, String text) throws IOException {
         Path folder = root.resolve("notices");
         if (!Files.isDirectory(folder, NOFOLLOW_LINKS)) {
-            chownToAion(Files.createDirectory(folder, mode("rwxr-x---")));
+            chownToAion(Files.createDirectory(folder, permissions("rwxr-x---")));
         }
         replace(folder.resolve(name), text);
     }
@@ -110,16 +110,16 @@ record LocalHome(Path root) {
                 "source", Json.of("aion restore"),
                 "subject", Json.of(backup.getFileName().toString()),
                 "result", Json.of("done")));
-        Path month = Files.createDirectories(root.resolve("audit"), mode("rwx------"))
+        Path monthFile = Files.createDirectories(root.resolve("audit"), permissions("rwx------"))
                 .resolve(YearMonth.from(now.atOffset(ZoneOffset.UTC)) + ".jsonl");
-        if (!Files.exists(month)) {
-            Files.createFile(month, mode("rw-------"));
+        if (!Files.exists(monthFile)) {
+            Files.createFile(monthFile, permissions("rw-------"));
         }
-        Files.writeString(month, JsonWriter.line(entry) + "\n", StandardOpenOption.APPEND);
+        Files.writeString(monthFile, JsonWriter.compact(entry) + "\n", StandardOpenOption.APPEND);
     }
 
     /** Describes an I/O error. Two exceptions get their own text, because their messages contain only the path. */
-    static String reason(IOException e) {
+    static String describe(IOException e) {
         return switch (e) {
             case AccessDeniedException denied ->
                 "the user " + System.getProperty("user.name") + " has no permission for " + denied.getFile();
@@ -128,7 +128,7 @@ record LocalHome(Path root) {
         };
     }
 
-    private static FileAttribute<?> mode(String mode) {
+    private static FileAttribute<?> permissions(String mode) {
         return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
     }
 

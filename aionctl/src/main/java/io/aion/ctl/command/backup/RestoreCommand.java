@@ -36,10 +36,10 @@ public final class RestoreCommand extends Subcommand {
             names = "--state",
             paramLabel = "FOLDER",
             description = "Restores into this folder for `aion run` or `make run`, not into AION_HOME.")
-    private @Nullable Path state;
+    private @Nullable Path stateDir;
 
     @Option(names = "--check", description = "Only checks the file and the passphrase.")
-    private boolean check;
+    private boolean checkOnly;
 
     @Override
     public Integer call() throws IOException {
@@ -47,65 +47,65 @@ public final class RestoreCommand extends Subcommand {
             throw CommandFailedException.usage("there is no file " + file + " that this user can read");
         }
         // For AION on Kubernetes, a helper pod does the restore. --check and --state always work locally.
-        Optional<Kubectl> cluster = Kubectl.of(env()).filter(_ -> !check && state == null);
-        if (cluster.isPresent()) {
-            env().say(new BackupPod(cluster.get())
-                    .restore(StandardInput.secret(env(), "Passphrase", false), file, env().out()));
-            env().say("To start it: k8s/aion-start.sh --namespace "
-                    + cluster.get().namespace());
+        Optional<Kubectl> kubectl = Kubectl.of(env()).filter(_ -> !checkOnly && stateDir == null);
+        if (kubectl.isPresent()) {
+            env().printErr(new BackupPod(kubectl.get())
+                    .restore(StandardInput.readSecret(env(), "Passphrase", false), file, env().out()));
+            env().printErr("To start it: k8s/aion-start.sh --namespace "
+                    + kubectl.get().namespace());
             return ExitCode.OK.code();
         }
         // The folders of a pod are present only if this aionctl runs inside that helper pod.
-        DeviceFolders device = LocalHome.ofPod(env()).orElseGet(this::target);
-        if (!check && device.cluster().isEmpty() && Files.exists(device.home())) {
-            String owner = Files.getOwner(device.home()).getName();
+        DeviceFolders folders = LocalHome.podFolders(env()).orElseGet(this::targetFolders);
+        if (!checkOnly && folders.cluster().isEmpty() && Files.exists(folders.home())) {
+            String owner = Files.getOwner(folders.home()).getName();
             if (!owner.equals(System.getProperty("user.name"))) {
-                throw CommandFailedException.refused("only " + owner + " may restore into " + device.home()
+                throw CommandFailedException.refused("only " + owner + " may restore into " + folders.home()
                         + ". For the service: sudo aion restore " + file);
             }
         }
-        Restore restore = Restore.verify(file, StandardInput.secret(env(), "Passphrase", false), device);
-        if (check) {
-            env().println("The backup of " + restore.madeAt() + " is whole.");
+        Restore restore = Restore.verify(file, StandardInput.readSecret(env(), "Passphrase", false), folders);
+        if (checkOnly) {
+            env().println("The backup of " + restore.createdAt() + " is whole.");
         } else {
-            apply(restore, device);
+            apply(restore, folders);
         }
         return ExitCode.OK.code();
     }
 
-    private DeviceFolders target() {
-        if (state != null) {
-            return DeviceFolders.ofRun(state.toAbsolutePath().normalize());
+    private DeviceFolders targetFolders() {
+        if (stateDir != null) {
+            return DeviceFolders.ofRunCommand(stateDir.toAbsolutePath().normalize());
         }
         Path home = LocalHome.of(env()).root();
         // Recognize the default home of `make run`, and a home that `aion run` has used before.
         boolean isRunHome = home.endsWith(".run/home") || Files.exists(home.resolveSibling("services-dir"));
-        return isRunHome ? DeviceFolders.ofRun(home.resolve("..").normalize()) : DeviceFolders.ofService(home);
+        return isRunHome ? DeviceFolders.ofRunCommand(home.resolve("..").normalize()) : DeviceFolders.ofSystemd(home);
     }
 
-    private void apply(Restore restore, DeviceFolders device) {
-        String message = "This device was restored from its backup of " + restore.madeAt() + ".";
+    private void apply(Restore restore, DeviceFolders folders) {
+        String message = "This device was restored from its backup of " + restore.createdAt() + ".";
         try {
-            restore.apply(env().clock().instant()).forEach(old -> env().say("kept: " + old));
-            LocalHome home = new LocalHome(device.home());
-            home.leaveNotice("restored", message);
+            restore.apply(env().clock().instant()).forEach(replacedPath -> env().printErr("kept: " + replacedPath));
+            LocalHome home = new LocalHome(folders.home());
+            home.writeNotice("restored", message);
             home.auditRestore(env(), file);
         } catch (IOException e) {
             throw CommandFailedException.failed(
-                    "the restore has stopped: " + LocalHome.reason(e) + ". Mend that, and restore again");
+                    "the restore has stopped: " + LocalHome.describe(e) + ". Mend that, and restore again");
         }
         env().println(message);
-        if (Files.exists(device.home().resolve(DeviceFolders.UNUSED))) {
-            env().say(
+        if (Files.exists(folders.home().resolve(DeviceFolders.UNUSED_FILES_FOLDER))) {
+            env().printErr(
                             "Pods don't use the package's settings, its log, or files outside its home. These are in AION's folder, in "
-                                    + DeviceFolders.UNUSED);
+                                    + DeviceFolders.UNUSED_FILES_FOLDER);
         }
         // The home is inside the servers' state folder only under `aion run`.
-        if (device.home().startsWith(device.servers())) {
-            Path services = Files.exists(device.services())
-                    ? device.services()
-                    : device.home().resolve("config");
-            env().say("To start it: aion run " + services + " --state " + device.servers()
+        if (folders.home().startsWith(folders.serversDir())) {
+            Path servicesDir = Files.exists(folders.servicesDir())
+                    ? folders.servicesDir()
+                    : folders.home().resolve("config");
+            env().printErr("To start it: aion run " + servicesDir + " --state " + folders.serversDir()
                     + "   (make run takes SERVICES= and STATE=)");
         }
     }

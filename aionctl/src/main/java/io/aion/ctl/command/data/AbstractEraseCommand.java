@@ -23,7 +23,7 @@ abstract class AbstractEraseCommand extends AionCommand {
     @Option(
             names = {"-y", "--yes"},
             description = "Skips the confirmation.")
-    private boolean yes;
+    private boolean skipConfirmation;
 
     @Mixin
     private final OutputOption output = new OutputOption();
@@ -34,33 +34,33 @@ abstract class AbstractEraseCommand extends AionCommand {
     @Override
     protected final ExitCode run(AionApi api) {
         Json selection = selection();
-        if (dryRun || !yes) {
-            Json plan = call(api, selection, true);
+        if (dryRun || !skipConfirmation) {
+            Json plan = requestErasure(api, selection, true);
             if (dryRun) {
-                output.show(env(), plan, width -> lines("would go: ", plan));
+                output.show(env(), plan, width -> formatErasure("would go: ", plan));
                 return ExitCode.OK;
             }
-            lines("will be erased permanently: ", plan).forEach(env()::say);
-            if (!StandardInput.confirms(env(), "Erase it?")) {
+            formatErasure("will be erased permanently: ", plan).forEach(env()::printErr);
+            if (!StandardInput.confirm(env(), "Erase it?")) {
                 throw CommandFailedException.refused("nothing was erased; --yes does not ask");
             }
         }
-        Json result = call(api, selection, false);
-        output.show(env(), result, width -> lines("erased: ", result));
+        Json result = requestErasure(api, selection, false);
+        output.show(env(), result, width -> formatErasure("erased: ", result));
         if (!result.items("waits").isEmpty()) {
-            env().say("AION tries again until nothing is left; 'aionctl get erasures' shows how far it is");
+            env().printErr("AION tries again until nothing is left; 'aionctl get erasures' shows how far it is");
         }
         return ExitCode.OK;
     }
 
-    private static Json call(AionApi api, Json selection, boolean dryRun) {
+    private static Json requestErasure(AionApi api, Json selection, boolean dryRun) {
         return api.send("POST", "/api/erasures", selection.with("dryRun", new Json.Bool(dryRun)));
     }
 
     /** Formats the amounts of erased data ({@code gone}), and the reasons why some data remains ({@code waits}). */
-    private static List<String> lines(String prefix, Json erasure) {
+    private static List<String> formatErasure(String prefix, Json erasure) {
         return Stream.concat(
-                        Stream.of(prefix + ErasureSummary.text(erasure.at("gone"))),
+                        Stream.of(prefix + ErasureSummary.format(erasure.at("gone"))),
                         erasure.items("waits").stream().map(reason -> "not yet: " + reason.text()))
                 .toList();
     }

@@ -32,7 +32,7 @@ public final class EraseServiceCommand extends AbstractEraseCommand {
     @Override
     Json selection() {
         return Json.NULL
-                .with("service", Json.of(CommandAliases.service(service)))
+                .with("service", Json.of(CommandAliases.serviceName(service)))
                 .with("from", Json.of(from))
                 .with("to", Json.of(to));
     }

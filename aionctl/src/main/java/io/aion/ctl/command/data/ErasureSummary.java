@@ -12,17 +12,17 @@ final class ErasureSummary {
     private ErasureSummary() {}
 
     /** Lists the counts that are not zero. */
-    static String text(Json deleted) {
+    static String format(Json counts) {
         Map<String, String> labels = new LinkedHashMap<>();
-        labels.put("files", "files (" + Sizes.of(deleted.at("bytes").number(0)) + ")");
+        labels.put("files", "files (" + Sizes.format(counts.at("bytes").number(0)) + ")");
         labels.put("kanban", "log entries");
         labels.put("parked", "parked kanban");
         labels.put("statics", "static kanban");
         labels.put("states", "entries in the state of rules");
         labels.put("lines", "log lines");
         String text = labels.entrySet().stream()
-                .filter(label -> deleted.at(label.getKey()).number(0) > 0)
-                .map(label -> deleted.text(label.getKey()) + " " + label.getValue())
+                .filter(label -> counts.at(label.getKey()).number(0) > 0)
+                .map(label -> counts.text(label.getKey()) + " " + label.getValue())
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? "nothing" : text;
     }

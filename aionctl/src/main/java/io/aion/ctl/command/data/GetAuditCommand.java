@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
                 "Lists who did what in the last year: sign-ins, applies, set-points, erasures and more. It needs the token.")
 public final class GetAuditCommand extends ShowCommand {
 
-    private static final List<String> FIELDS = List.of("at", "action", "person", "source", "result", "subject");
+    private static final List<String> COLUMN_FIELDS = List.of("at", "action", "person", "source", "result", "subject");
 
     @Option(names = "--since", paramLabel = "WHEN", order = 1, description = "From this time or age on, such as 30d.")
     private @Nullable String since;
@@ -40,30 +40,30 @@ public final class GetAuditCommand extends ShowCommand {
     private boolean csv;
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected Json fetch(AionApi api) {
-        String path = "/api/audit?action=" + AionApi.escaped(action) + "&person=" + AionApi.escaped(person)
+        String path = "/api/audit?action=" + AionApi.urlEncode(action) + "&person=" + AionApi.urlEncode(person)
                 + timeParameter("since", since) + timeParameter("until", until);
-        return JsonReader.read(device.target(api).text(path, true));
+        return JsonReader.read(deviceOption.targetApi(api).getText(path, true));
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         if (csv) {
             // Without a byte order mark, Excel reads UTF-8 in the system's code page.
             return Stream.concat(
-                            Stream.of('\uFEFF' + String.join(",", FIELDS)),
-                            answer.items().stream()
+                            Stream.of('\uFEFF' + String.join(",", COLUMN_FIELDS)),
+                            response.items().stream()
                                     .map(entry -> cells(entry)
-                                            .map(GetAuditCommand::quoted)
+                                            .map(GetAuditCommand::quoteCsvCell)
                                             .collect(Collectors.joining(","))))
                     .toList();
         }
         // In a header, "!" keeps the column from being truncated.
         Table table = new Table("AT!", "ACTION", "PERSON", "SOURCE", "RESULT", "SUBJECT");
-        answer.items().forEach(entry -> table.row(cells(entry).toArray(String[]::new)));
+        response.items().forEach(entry -> table.addRow(cells(entry).toArray(String[]::new)));
         return table.linesOr("none", width);
     }
 
@@ -75,11 +75,11 @@ public final class GetAuditCommand extends ShowCommand {
     }
 
     private static Stream<String> cells(Json entry) {
-        return FIELDS.stream().map(field -> entry.text(field));
+        return COLUMN_FIELDS.stream().map(field -> entry.text(field));
     }
 
     /** Quotes a CSV cell. A leading apostrophe keeps spreadsheets from evaluating the cell as a formula. */
-    private static String quoted(String cell) {
+    private static String quoteCsvCell(String cell) {
         return '"' + Table.printable(cell).replaceFirst("^[=+@-]", "'$0").replace("\"", "\"\"") + '"';
     }
 }

@@ -3,7 +3,7 @@ package io.aion.ctl.command.data;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Table;
 import java.time.Duration;
 import java.util.List;
@@ -21,26 +21,26 @@ public final class GetErasuresCommand extends ShowCommand {
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         Table table = new Table("ASKED", "WHAT", "DONE", "GONE", "NOT YET");
-        for (Json erasure : answer.items("erasures")) {
-            table.row(
+        for (Json erasure : response.items("erasures")) {
+            table.addRow(
                     erasure.text("asked"),
                     erasure.text("what"),
                     erasure.at("done").isNull() ? "no" : erasure.text("done"),
-                    ErasureSummary.text(erasure.at("gone")),
+                    ErasureSummary.format(erasure.at("gone")),
                     pendingReasons(erasure));
         }
         // "terms" lists the retention periods of services.yml. AION erases their expired data continuously.
-        for (Json term : answer.items("terms")) {
-            String age =
-                    Ages.of(Duration.ofSeconds((long) term.at("keepSeconds").number(0)));
-            table.row(
+        for (Json retention : response.items("terms")) {
+            String period =
+                    TimeText.duration(Duration.ofSeconds((long) retention.at("keepSeconds").number(0)));
+            table.addRow(
                     "services.yml",
-                    "service " + term.text("service") + " after " + age,
+                    "service " + retention.text("service") + " after " + period,
                     "goes on",
-                    ErasureSummary.text(term.at("gone")),
-                    pendingReasons(term));
+                    ErasureSummary.format(retention.at("gone")),
+                    pendingReasons(retention));
         }
         return table.linesOr("none", width);
     }

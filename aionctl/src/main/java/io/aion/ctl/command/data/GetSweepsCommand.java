@@ -18,15 +18,15 @@ public final class GetSweepsCommand extends ShowCommand {
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column.
         Table table = new Table("AT", "CAUSE", "FILES>", "SIZE>", "TOOK>", "FAILED>");
-        for (Json sweep : answer.items()) {
-            table.row(
+        for (Json sweep : response.items()) {
+            table.addRow(
                     sweep.text("at"),
                     sweep.text("cause"),
                     sweep.text("files"),
-                    Sizes.of(sweep.at("bytes").number(0)),
+                    Sizes.format(sweep.at("bytes").number(0)),
                     sweep.text("millis") + " ms",
                     sweep.text("failed"));
         }

@@ -40,17 +40,17 @@ public final class KeepCommand extends AionCommand {
             return ExitCode.OK;
         }
         for (String file : files) {
-            Json changed = api.send(release ? "DELETE" : "PUT", "/api/sweeps/kept?path=" + AionApi.escaped(path(file)));
-            env().println((release ? "released " : "kept ") + changed.text("path"));
+            Json response = api.send(release ? "DELETE" : "PUT", "/api/sweeps/kept?path=" + AionApi.urlEncode(toAbsoluteIfExists(file)));
+            env().println((release ? "released " : "kept ") + response.text("path"));
         }
         return ExitCode.OK;
     }
 
     /** Makes an existing local path absolute, because the server does not know the working directory. */
-    private static String path(String typed) {
-        Path path = Path.of(typed);
+    private static String toAbsoluteIfExists(String argument) {
+        Path path = Path.of(argument);
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
                 ? path.toAbsolutePath().normalize().toString()
-                : typed;
+                : argument;
     }
 }

@@ -21,14 +21,14 @@ public final class SweepNowCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        Json swept = api.send("POST", "/api/sweeps");
+        Json sweep = api.send("POST", "/api/sweeps");
         output.show(
                 env(),
-                swept,
-                width -> List.of("deleted " + swept.text("files") + " files with "
-                        + Sizes.of(swept.at("bytes").number(0)) + " in "
-                        + swept.text("millis") + " ms"));
-        swept.items("troubles").forEach(trouble -> env().say(trouble.text()));
-        return swept.at("failed").number(0) > 0 ? ExitCode.REFUSED : ExitCode.OK;
+                sweep,
+                width -> List.of("deleted " + sweep.text("files") + " files with "
+                        + Sizes.format(sweep.at("bytes").number(0)) + " in "
+                        + sweep.text("millis") + " ms"));
+        sweep.items("troubles").forEach(trouble -> env().printErr(trouble.text()));
+        return sweep.at("failed").number(0) > 0 ? ExitCode.REFUSED : ExitCode.OK;
     }
 }

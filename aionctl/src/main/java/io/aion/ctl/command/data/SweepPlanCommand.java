@@ -23,33 +23,33 @@ public final class SweepPlanCommand extends ShowCommand {
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         List<String> lines = new ArrayList<>();
-        for (Json disk : answer.items("disks")) {
+        for (Json disk : response.items("disks")) {
             lines.add("disk of "
                     + String.join(", ", disk.at("folders").texts()) + ": "
                     + disk.text("usedPercent") + " % used, "
                     + disk.text("usedInodesPercent")
-                    + " % of its inodes, " + Sizes.of(disk.at("freeBytes").number(0)) + " free");
+                    + " % of its inodes, " + Sizes.format(disk.at("freeBytes").number(0)) + " free");
         }
         // In a header, ">" right-aligns the column.
         Table table = new Table("", "FILES>", "SIZE>", "RULE", "WHY", "SUCH AS");
-        for (Json line : answer.items("files")) {
-            table.row(
-                    line.at("goes").isTrue() ? "go" : "stay",
-                    line.text("files"),
-                    Sizes.of(line.at("bytes").number(0)),
-                    line.text("rule"),
-                    line.text("reason"),
-                    line.text("example"));
+        for (Json fileGroup : response.items("files")) {
+            table.addRow(
+                    fileGroup.at("goes").isTrue() ? "go" : "stay",
+                    fileGroup.text("files"),
+                    Sizes.format(fileGroup.at("bytes").number(0)),
+                    fileGroup.text("rule"),
+                    fileGroup.text("reason"),
+                    fileGroup.text("example"));
         }
         lines.addAll(table.linesOr("there are no files", width));
         return lines;
     }
 
     @Override
-    public String note(Json answer) {
-        return Stream.of(answer.at("faults").texts(), answer.at("troubles").texts(), List.of(answer.text("note")))
+    public String note(Json response) {
+        return Stream.of(response.at("faults").texts(), response.at("troubles").texts(), List.of(response.text("note")))
                 .flatMap(List::stream)
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("\n"));

@@ -13,11 +13,11 @@ import picocli.CommandLine.Mixin;
 public final class ApplyCommand extends FileCommand {
 
     @Mixin
-    private final FileReplacement replacement = new FileReplacement();
+    private final FileReplacement fileReplacement = new FileReplacement();
 
     @Override
     protected ExitCode run(AionApi api) {
-        replacement.run(env(), api, prepareChange(api), false, "applied");
+        fileReplacement.run(env(), api, prepareChange(api), false, "applied");
         return ExitCode.OK;
     }
 }

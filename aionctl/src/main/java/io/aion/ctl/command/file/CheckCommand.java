@@ -23,26 +23,26 @@ import picocli.CommandLine.Mixin;
 public final class CheckCommand extends Subcommand {
 
     @Mixin
-    private final ServicesFileParameter parameter = new ServicesFileParameter();
+    private final ServicesFileParameter fileParameter = new ServicesFileParameter();
 
     @Override
     public Integer call() {
-        LocalFile file = parameter.read(env());
-        ServicesFile services = file.read().split().overview();
-        ListChecks.check(env(), file.folder(), file.read().split());
-        int count = services.microservices().size();
-        env().println(Table.printable(InputFile.displayName(file.path().toString())) + " has no errors: " + count
-                + (count == 1 ? " microservice" : " microservices"));
-        List<String> programs = services.microservices().values().stream()
+        LocalServicesFile file = fileParameter.read(env());
+        ServicesFile services = file.parsed().split().overview();
+        CsvListValidator.validate(env(), file.folder(), file.parsed().split());
+        int serviceCount = services.microservices().size();
+        env().println(Table.printable(InputFile.displayName(file.path().toString())) + " has no errors: " + serviceCount
+                + (serviceCount == 1 ? " microservice" : " microservices"));
+        List<String> servicesWithProgram = services.microservices().values().stream()
                 .filter(service ->
                         service.readyMade().isEmpty() || !service.command().isEmpty())
                 .map(Microservice::name)
                 .toList();
-        printUnchecked("whether these secrets are there", file.read().secrets());
+        printUnchecked("whether these secrets are there", file.parsed().secrets());
         printUnchecked(
                 "whether these workers have joined, or are nodes of a cluster",
-                file.read().nodes());
-        printUnchecked("whether the programs of these are installed", programs);
+                file.parsed().nodes());
+        printUnchecked("whether the programs of these are installed", servicesWithProgram);
         // A microservice blocks alarms if its full queue would stall the kanban that an alarm rule needs.
         List<String> alarmBlockers = new Backpressure(services).alarmBlockers();
         if (!alarmBlockers.isEmpty()) {
@@ -53,9 +53,9 @@ public final class CheckCommand extends Subcommand {
         return ExitCode.OK.code();
     }
 
-    private void printUnchecked(String what, Collection<String> names) {
+    private void printUnchecked(String question, Collection<String> names) {
         if (!names.isEmpty()) {
-            env().println("only a device can tell " + what + ": " + Table.printable(String.join(", ", names)));
+            env().println("only a device can tell " + question + ": " + Table.printable(String.join(", ", names)));
         }
     }
 }

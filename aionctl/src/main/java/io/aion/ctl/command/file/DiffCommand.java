@@ -13,7 +13,7 @@ public final class DiffCommand extends FileCommand {
     @Override
     protected ExitCode run(AionApi api) {
         return prepareChange(api)
-                        .send(api, "POST", "/api/file/diff", "no difference")
+                        .submitAndPrint(api, "POST", "/api/file/diff", "no difference")
                         .hasChanges()
                 ? ExitCode.DIFFERENT
                 : ExitCode.OK;

@@ -4,7 +4,7 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.HttpAnswer;
+import io.aion.ctl.api.ApiResponse;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
@@ -15,33 +15,33 @@ import java.util.Optional;
 /** Submits a services.yml to AION, and prints the response. */
 public final class FileChange {
 
-    private static final int UNPROCESSABLE = 422;
+    private static final int HTTP_UNPROCESSABLE = 422;
     private static final String WAIT_NOTE =
             "AION is still working on it. A master first takes a snapshot of its workers' programs, which takes minutes for a large model.";
 
     private final Env env;
     private final OutputOption output;
-    private final String name;
-    private final String text;
+    private final String fileName;
+    private final String yamlText;
     private final Optional<Path> folder;
-    private Optional<Upload> upload = Optional.empty();
+    private Optional<FileUpload> upload = Optional.empty();
 
     /**
      * Prepares a change without sending it.
      *
-     * @param name the file's name in messages
+     * @param fileName the file's name in messages
      * @param folder the file's folder, or empty if the text was not read from disk
      */
-    public FileChange(Env env, OutputOption output, String name, String text, Optional<Path> folder) {
+    public FileChange(Env env, OutputOption output, String fileName, String yamlText, Optional<Path> folder) {
         this.env = env;
         this.output = output;
-        this.name = name;
-        this.text = text;
+        this.fileName = fileName;
+        this.yamlText = yamlText;
         this.folder = folder;
     }
 
-    String name() {
-        return name;
+    String fileName() {
+        return fileName;
     }
 
     /**
@@ -54,24 +54,24 @@ public final class FileChange {
 
     /**
      * Sends AION the list of the files that the services.yml refers to, without their content. The list is enough for a
-     * dry run. A real change also needs {@link #sendFiles}.
+     * dry run. A real change also needs {@link #uploadFiles}.
      */
     void announceFiles(AionApi api) {
-        upload = folder.flatMap(local -> Upload.announce(env, api, local, text));
+        upload = folder.flatMap(localFolder -> FileUpload.announce(env, api, localFolder, yamlText));
     }
 
-    void sendFiles(AionApi api) {
+    void uploadFiles(AionApi api) {
         upload.ifPresent(files -> files.send(api));
     }
 
     /** Sends the file, and returns the response without printing it. */
-    public FileAnswer submit(AionApi api, String method, String path) {
-        String query = upload.map(files -> (path.contains("?") ? "&" : "?") + "upload=" + files.id())
+    public FileResponse submit(AionApi api, String method, String path) {
+        String query = upload.map(files -> (path.contains("?") ? "&" : "?") + "upload=" + files.manifestId())
                 .orElse("");
-        HttpAnswer raw = api.withWaitNote(WAIT_NOTE).exchange(method, path + query, "application/yaml", text);
+        ApiResponse httpResponse = api.withWaitNote(WAIT_NOTE).exchange(method, path + query, "application/yaml", yamlText);
         // A file with errors gets the status 422, with the errors in the body. That is a result, not a failure.
-        return new FileAnswer(
-                raw.status() == UNPROCESSABLE && hasFaults(raw) ? JsonReader.read(raw.body()) : api.json(raw), name);
+        return new FileResponse(
+                httpResponse.status() == HTTP_UNPROCESSABLE && hasFaults(httpResponse) ? JsonReader.read(httpResponse.body()) : api.parseJson(httpResponse), fileName);
     }
 
     /**
@@ -80,36 +80,36 @@ public final class FileChange {
      * @param noChangeMessage the message to print if nothing changes
      * @throws CommandFailedException if the file has errors
      */
-    FileAnswer send(AionApi api, String method, String path, String noChangeMessage) {
-        FileAnswer answer = submit(api, method, path);
-        Json body = answer.json();
-        answer.printFaults(env);
-        if (answer.hasErrors()) {
+    FileResponse submitAndPrint(AionApi api, String method, String path, String noChangeMessage) {
+        FileResponse response = submit(api, method, path);
+        Json body = response.json();
+        response.printFaults(env);
+        if (response.hasErrors()) {
             if (!output.isTable()) {
                 output.show(env, body, width -> List.of());
             }
-            throw new CommandFailedException(ExitCode.WRONG_FILE, name + " has errors; nothing was changed");
+            throw new CommandFailedException(ExitCode.WRONG_FILE, fileName + " has errors; nothing was changed");
         }
-        List<String> changes = answer.changes();
+        List<String> changes = response.changeLines();
         if (output.isTable() && changes.isEmpty()) {
-            env.say(noChangeMessage);
+            env.printErr(noChangeMessage);
         } else {
             output.show(env, body, width -> changes);
         }
-        folder().flatMap(answer::folderWarning).ifPresent(env::say);
-        UnprovenCycles.warnings(api, name, text).forEach(env::say);
-        if (answer.stopsAllServices()) {
-            env.say("\nWARNING: " + name + " ENDS EVERY MICROSERVICE THAT RUNS: " + answer.namesBefore() + "\n");
+        folder().flatMap(response::folderWarning).ifPresent(env::printErr);
+        CycleGoalWarnings.warnings(api, fileName, yamlText).forEach(env::printErr);
+        if (response.stopsAllServices()) {
+            env.printErr("\nWARNING: " + fileName + " ENDS EVERY MICROSERVICE THAT RUNS: " + response.previousServiceNames() + "\n");
         } else {
-            answer.emptiedWorkers()
-                    .ifPresent(names -> env.say("warning: " + name + " ends every microservice on " + names));
+            response.fullyStoppedWorkers()
+                    .ifPresent(names -> env.printErr("warning: " + fileName + " ends every microservice on " + names));
         }
-        return answer;
+        return response;
     }
 
-    private static boolean hasFaults(HttpAnswer answer) {
+    private static boolean hasFaults(ApiResponse response) {
         try {
-            return !JsonReader.read(answer.body()).items("faults").isEmpty();
+            return !JsonReader.read(response.body()).items("faults").isEmpty();
         } catch (IllegalArgumentException e) {
             return false;
         }

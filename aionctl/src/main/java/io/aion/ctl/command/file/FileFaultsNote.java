@@ -15,7 +15,7 @@ public final class FileFaultsNote {
      * The text of the only warning that is reported. Other warnings may persist for years, and {@code apply} has shown
      * them.
      */
-    private static final String ENDS_EVERYTHING = "ENDS EVERY MICROSERVICE";
+    private static final String STOPS_ALL_WARNING = "ENDS EVERY MICROSERVICE";
 
     private FileFaultsNote() {}
 
@@ -24,10 +24,10 @@ public final class FileFaultsNote {
         List<Json> faults = api.getOrNull("/api/file/faults").items();
         String lines = faults.stream()
                 .filter(fault ->
-                        FileAnswer.isError(fault) || fault.text("message").contains(ENDS_EVERYTHING))
-                .map(fault -> FileAnswer.line(fault.text("file"), fault))
+                        FileResponse.isError(fault) || fault.text("message").contains(STOPS_ALL_WARNING))
+                .map(fault -> FileResponse.format(fault.text("file"), fault))
                 .collect(Collectors.joining("\n"));
-        return faults.stream().anyMatch(FileAnswer::isError)
+        return faults.stream().anyMatch(FileResponse::isError)
                 ? lines + "\naionctl: AION's file has errors, so the last valid one stays in effect"
                 : lines;
     }

@@ -4,7 +4,7 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.StandardInput;
-import io.aion.ctl.command.rollout.PartDelivery;
+import io.aion.ctl.command.rollout.WorkerPartDelivery;
 import picocli.CommandLine.Option;
 
 /** Replaces AION's services.yml, for {@code apply} and {@code rollback}. */
@@ -18,7 +18,7 @@ final class FileReplacement {
             description =
                     "Skips the confirmation, even if the file stops every microservice of a device, or AION will not"
                             + " find its programs. aionctl prompts only in an interactive terminal.")
-    private boolean yes;
+    private boolean skipConfirmation;
 
     /**
      * Asks for confirmation if necessary, sends the file, and prints the response.
@@ -29,43 +29,43 @@ final class FileReplacement {
      */
     void run(Env env, AionApi api, FileChange change, boolean rollback, String successMessage) {
         String path = rollback ? "/api/file?rollback=true&dryRun=" : "/api/file?dryRun=";
-        if (!dryRun && !yes && env.inIsTerminal() && env.errIsTerminal()) {
+        if (!dryRun && !skipConfirmation && env.inIsTerminal() && env.errIsTerminal()) {
             // Do a dry run first (the path ends in "dryRun="), to learn what needs confirmation.
             confirmRisks(env, change.submit(api, "PUT", path + true), change);
         }
         if (!dryRun) {
-            change.sendFiles(api);
+            change.uploadFiles(api);
         }
-        FileAnswer answer = change.send(api, "PUT", path + dryRun, "no microservice changes");
-        if (answer.hasChanges() || answer.textChanged()) {
-            env.say(dryRun ? "nothing was changed (--dry-run)" : successMessage);
+        FileResponse response = change.submitAndPrint(api, "PUT", path + dryRun, "no microservice changes");
+        if (response.hasChanges() || response.hasTextChanged()) {
+            env.printErr(dryRun ? "nothing was changed (--dry-run)" : successMessage);
         }
-        answer.addresses().forEach(env::say);
-        if (answer.stopsAllServices() && !dryRun) {
-            env.say("To undo it: aionctl rollback");
+        response.addresses().forEach(env::printErr);
+        if (response.stopsAllServices() && !dryRun) {
+            env.printErr("To undo it: aionctl rollback");
         }
-        if (!dryRun && !answer.workers().isEmpty()) {
+        if (!dryRun && !response.changedWorkers().isEmpty()) {
             // Wait for the connected workers to receive the services.yml files that the master generates for them.
-            PartDelivery.await(env, api, answer.workers());
+            WorkerPartDelivery.await(env, api, response.changedWorkers());
         }
     }
 
-    private static void confirmRisks(Env env, FileAnswer plan, FileChange change) {
+    private static void confirmRisks(Env env, FileResponse preview, FileChange change) {
         change.folder()
-                .flatMap(plan::programsNotFound)
-                .ifPresent(why -> confirm(env, "A program would not be found: " + why, "Apply it anyway?"));
-        if (plan.stopsAllServices()) {
-            confirm(env, change.name() + " ends every microservice that runs: " + plan.namesBefore(), "End them all?");
+                .flatMap(preview::missingProgramsWarning)
+                .ifPresent(reason -> confirm(env, "A program would not be found: " + reason, "Apply it anyway?"));
+        if (preview.stopsAllServices()) {
+            confirm(env, change.fileName() + " ends every microservice that runs: " + preview.previousServiceNames(), "End them all?");
         } else {
-            plan.emptiedWorkers()
+            preview.fullyStoppedWorkers()
                     .ifPresent(
-                            names -> confirm(env, change.name() + " ends every microservice on " + names, "End them?"));
+                            names -> confirm(env, change.fileName() + " ends every microservice on " + names, "End them?"));
         }
     }
 
     private static void confirm(Env env, String warning, String question) {
-        env.say(warning);
-        if (!StandardInput.confirms(env, question)) {
+        env.printErr(warning);
+        if (!StandardInput.confirm(env, question)) {
             throw CommandFailedException.refused("nothing was changed; --yes does not ask");
         }
     }

@@ -14,11 +14,11 @@ import picocli.CommandLine.Option;
 public final class GetFileCommand extends AionCommand {
 
     @Option(names = "--secrets", description = "Prints the secrets too; needs the token.")
-    private boolean secrets;
+    private boolean withSecrets;
 
     @Override
     protected ExitCode run(AionApi api) {
-        String text = api.text("/api/file", secrets);
+        String text = api.getText("/api/file", withSecrets);
         env().out().print(text.endsWith("\n") || text.isEmpty() ? text : text + "\n");
         return ExitCode.OK;
     }

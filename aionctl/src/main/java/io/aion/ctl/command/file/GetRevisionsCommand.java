@@ -19,11 +19,11 @@ public final class GetRevisionsCommand extends ShowCommand {
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column.
         Table table = new Table("REVISION", "SINCE", "BYTES>", "VIA", "BY");
-        for (Json revision : answer.items()) {
-            table.row(
+        for (Json revision : response.items()) {
+            table.addRow(
                     revision.text("id"),
                     revision.text("at"),
                     revision.text("bytes"),

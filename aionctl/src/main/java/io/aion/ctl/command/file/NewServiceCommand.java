@@ -4,8 +4,8 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.command.RootCommand;
 import io.aion.ctl.command.Subcommand;
-import io.aion.ctl.create.NewService;
-import io.aion.ctl.create.NewService.GeneratedService;
+import io.aion.ctl.create.ServiceGenerator;
+import io.aion.ctl.create.ServiceGenerator.GeneratedService;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -47,41 +47,41 @@ public final class NewServiceCommand extends Subcommand {
             description =
                     "Copies a ready-made microservice, such as mqtt, as your own code in Python. If services.yml has"
                             + " NAME as that ready-made, its settings stay.")
-    private String from = "";
+    private String readyMade = "";
 
     @Option(
             names = "--in",
             paramLabel = "FOLDER",
             defaultValue = ".",
             description = "Parent folder, with the services.yml. Default: the current folder.")
-    private Path in = Path.of(".");
+    private Path parentFolder = Path.of(".");
 
     @Override
     public Integer call() {
-        if (language.isEmpty() && template.isEmpty() && from.isEmpty()) {
+        if (language.isEmpty() && template.isEmpty() && readyMade.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "Missing required option: '--lang=LANG'");
         }
         GeneratedService result = generate();
-        env().say(result.folder() + " was created; to test it: "
+        env().printErr(result.folder() + " was created; to test it: "
                 + result.folder().resolve("run").toAbsolutePath().normalize() + " --test");
         // The result lists the lines that the user must still add to services.yml, if any. The file may already list
         // this microservice as a built-in connector (a ready-made).
-        if (result.entry().isEmpty()) {
-            String run = NewService.inClone(env().variable("AION_CLIENTS"))
+        if (result.linesToAdd().isEmpty()) {
+            String runHint = ServiceGenerator.isInGitClone(env().variable("AION_CLIENTS"))
                     ? "type in AION's folder: make run SERVICES="
                     : "type: aion run ";
-            env().say(result.file() + " has an entry for it; to run it, " + run
+            env().printErr(result.file() + " has an entry for it; to run it, " + runHint
                     + result.file().toAbsolutePath().normalize());
-        } else if (result.listed()) {
-            env().say(result.file() + " still starts the ready-made. To start your copy, add this line to '" + name
+        } else if (result.isAlreadyListed()) {
+            env().printErr(result.file() + " still starts the ready-made. To start your copy, add this line to '" + name
                     + "':");
-            result.entry().forEach(env()::println);
+            result.linesToAdd().forEach(env()::println);
             env().out().flush();
         } else {
-            env().say(result.file()
+            env().printErr(result.file()
                     + " was not changed, because its microservices are not at the end, one per line. Add this under"
                     + " 'microservices':");
-            result.entry().forEach(line -> env().println("  " + line));
+            result.linesToAdd().forEach(line -> env().println("  " + line));
             env().out().flush();
         }
         return ExitCode.OK.code();
@@ -89,10 +89,10 @@ public final class NewServiceCommand extends Subcommand {
 
     private GeneratedService generate() {
         try {
-            String clients = env().variable("AION_CLIENTS");
-            return from.isEmpty()
-                    ? NewService.generate(in.normalize(), name, language, template, clients)
-                    : NewService.copy(in.normalize(), name, from, language, template, clients);
+            String clientsDir = env().variable("AION_CLIENTS");
+            return readyMade.isEmpty()
+                    ? ServiceGenerator.generate(parentFolder.normalize(), name, language, template, clientsDir)
+                    : ServiceGenerator.copy(parentFolder.normalize(), name, readyMade, language, template, clientsDir);
         } catch (IOException e) {
             throw CommandFailedException.refused("the microservice can't be created: " + e);
         }

@@ -27,7 +27,7 @@ public final class RollbackCommand extends AionCommand {
     private Optional<String> revision = Optional.empty();
 
     @Mixin
-    private final FileReplacement replacement = new FileReplacement();
+    private final FileReplacement fileReplacement = new FileReplacement();
 
     @Mixin
     private final OutputOption output = new OutputOption();
@@ -35,12 +35,12 @@ public final class RollbackCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         List<String> ids = api.get("/api/file/revisions").items().stream()
-                .map(one -> one.text("id"))
+                .map(entry -> entry.text("id"))
                 .toList();
-        String id = revision.isEmpty() ? beforeRollout(api, ids).orElseGet(() -> select(ids)) : select(ids);
-        String text = api.text("/api/file/revisions/" + id, true);
+        String id = revision.isEmpty() ? revisionBeforeRollout(api, ids).orElseGet(() -> selectRevision(ids)) : selectRevision(ids);
+        String text = api.getText("/api/file/revisions/" + id, true);
         FileChange change = new FileChange(env(), output, "revision " + id, text, Optional.empty());
-        replacement.run(env(), api, change, true, "applied revision " + id);
+        fileReplacement.run(env(), api, change, true, "applied revision " + id);
         return ExitCode.OK;
     }
 
@@ -50,7 +50,7 @@ public final class RollbackCommand extends AionCommand {
      * <p>After a revert, the result is the newest revision, because the revert restored it. The usual default is the
      * second newest revision, which would apply the faulty change again.
      */
-    private static Optional<String> beforeRollout(AionApi api, List<String> ids) {
+    private static Optional<String> revisionBeforeRollout(AionApi api, List<String> ids) {
         Json rollout = RolloutStatusCommand.fetch(api);
         if (RolloutStatusCommand.isRolledBack(rollout)) {
             return ids.stream().findFirst();
@@ -60,7 +60,7 @@ public final class RollbackCommand extends AionCommand {
     }
 
     /** Selects the requested revision, or by default the previous one. The ids are ordered newest first. */
-    private String select(List<String> ids) {
+    private String selectRevision(List<String> ids) {
         if (revision.isEmpty()) {
             return ids.stream()
                     .skip(1)

@@ -22,20 +22,20 @@ import java.util.stream.Stream;
  */
 record ScreenWarnings(Path folder, ServicesFile file) {
 
-    List<String> all() {
+    List<String> list() {
         List<String> warnings = new ArrayList<>();
         long curveCount = file.pages().values().stream()
-                .flatMap(ScreenWarnings::curves)
+                .flatMap(ScreenWarnings::repeatedCurves)
                 .distinct()
                 .count();
         for (UserPage page : file.pages().values()) {
             String prefix = "page " + page.name() + ": warning: ";
             long maxMachines = ShowItem.Repeat.MAX_CURVES / Math.max(1, curveCount);
-            curves(page)
+            repeatedCurves(page)
                     .map(ShowItem.FieldPath::service)
                     .distinct()
-                    .filter(name -> machines(name) > maxMachines)
-                    .forEach(name -> warnings.add(prefix + "only " + maxMachines + " of the " + machines(name)
+                    .filter(name -> machineCount(name) > maxMachines)
+                    .forEach(name -> warnings.add(prefix + "only " + maxMachines + " of the " + machineCount(name)
                             + " machines of '" + name + "' get their curves, because AION keeps "
                             + ShowItem.Repeat.MAX_CURVES + " (write 'value' instead of 'curve', and add {tags: " + name
                             + "} for the trends)"));
@@ -52,7 +52,7 @@ record ScreenWarnings(Path folder, ServicesFile file) {
     }
 
     /** Returns the fields that get a curve in each repeated row or tile. */
-    private static Stream<ShowItem.FieldPath> curves(UserPage page) {
+    private static Stream<ShowItem.FieldPath> repeatedCurves(UserPage page) {
         return page.repeats().stream()
                 .flatMap(repeat -> ShowItem.ofType(ShowItem.Reading.class, repeat.show()).stream())
                 .filter(ShowItem.Reading::curve)
@@ -63,7 +63,7 @@ record ScreenWarnings(Path folder, ServicesFile file) {
      * Returns the number of machines whose readings a microservice sends. For a rule, counts the machines of the
      * connectors that feed it.
      */
-    private int machines(String name) {
+    private int machineCount(String name) {
         Wiring wiring = new Wiring(file, Set.of());
         return wiring.isRule(name)
                 ? wiring.upstream(List.of(name), wiring::isRule).stream()
@@ -74,10 +74,10 @@ record ScreenWarnings(Path folder, ServicesFile file) {
 
     private int machinesReadBy(String name) {
         Microservice reader = file.microservice(name).orElseThrow();
-        Object machines =
-                reader.readyMade().map(one -> one.settings().get("machines")).orElse("");
-        return machines instanceof Map<?, ?> inline
-                ? inline.size()
+        Object machinesSetting =
+                reader.readyMade().map(readyMade -> readyMade.settings().get("machines")).orElse("");
+        return machinesSetting instanceof Map<?, ?> inlineMachines
+                ? inlineMachines.size()
                 : LimitsReader.machines(folder, reader).size();
     }
 }

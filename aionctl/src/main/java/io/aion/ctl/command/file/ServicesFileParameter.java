@@ -14,16 +14,16 @@ public final class ServicesFileParameter {
             paramLabel = "FILE",
             arity = "0..1",
             description = "services.yml, or its folder. Default: the current folder.")
-    private Path file = Path.of(".");
+    private Path fileArgument = Path.of(".");
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
             description = "Alternative to the FILE argument.")
-    private @Nullable Path option;
+    private @Nullable Path fileOption;
 
-    /** Reads the file with {@link LocalFile#load}. */
-    public LocalFile read(Env env) {
-        return LocalFile.load(env, option == null ? file : option, Set.of());
+    /** Reads the file with {@link LocalServicesFile#load}. */
+    public LocalServicesFile read(Env env) {
+        return LocalServicesFile.load(env, fileOption == null ? fileArgument : fileOption, Set.of());
     }
 }

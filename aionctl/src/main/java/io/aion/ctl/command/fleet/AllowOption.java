@@ -21,27 +21,27 @@ final class AllowOption {
     private List<String> services = List.of();
 
     /** Returns a mutable request body with the field {@code allow}. */
-    Map<String, Json> body() {
-        return body(services);
+    Map<String, Json> requestBody() {
+        return requestBody(services);
     }
 
-    static Map<String, Json> body(List<String> services) {
+    static Map<String, Json> requestBody(List<String> services) {
         Map<String, Json> body = new LinkedHashMap<>();
         body.put(
                 "allow",
                 new Json.Arr(services.stream()
-                        .map(CommandAliases::service)
+                        .map(CommandAliases::serviceName)
                         .map(Json::of)
                         .toList()));
         return body;
     }
 
-    boolean isNone() {
+    boolean isEmpty() {
         return services.isEmpty();
     }
 
     /** Prints the result of {@code --manage} or {@code --no-manage}. */
-    static void describeManaging(Env env, Json device) {
+    static void printManagePermission(Env env, Json device) {
         String name = device.text("name");
         if (device.at("manages").isNull()) {
             throw CommandFailedException.refused("this AION is too old to be a worker; update it");
@@ -52,12 +52,12 @@ final class AllowOption {
                                 + " manages this device: it replaces services.yml here as soon as a targetNode there names this device"
                         : name + " does not manage this device; services.yml here stays as it is"));
         if (device.at("manages").isTrue() && !device.text("masterFault").isEmpty()) {
-            env.say(Table.printable("Not connected to " + name + " yet: " + device.text("masterFault")));
+            env.printErr(Table.printable("Not connected to " + name + " yet: " + device.text("masterFault")));
         }
     }
 
     /** Describes which local microservices a device may send to. */
-    static String describe(Json device) {
+    static String describeAllowed(Json device) {
         String services = String.join(", ", device.at("allowed").texts());
         String name = device.text("name");
         return services.isEmpty()

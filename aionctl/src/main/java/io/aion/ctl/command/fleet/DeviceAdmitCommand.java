@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
                 + " devices that wait for admission.")
 public final class DeviceAdmitCommand extends AionCommand {
 
-    private static final String PATH = "/api/trust/applicants";
+    private static final String APPLICANTS_PATH = "/api/trust/applicants";
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "Id of the waiting device.")
     private String id = "";
@@ -28,24 +28,24 @@ public final class DeviceAdmitCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         if (id.isEmpty()) {
-            list(api.get(PATH).items());
+            printApplicants(api.get(APPLICANTS_PATH).items());
         } else if (name.isEmpty()) {
             throw CommandFailedException.usage("the device needs a name: aionctl device admit " + id + " NAME");
         } else {
-            api.send("PUT", PATH + "/" + AionApi.escaped(id), Json.NULL.with("name", Json.of(name)));
+            api.send("PUT", APPLICANTS_PATH + "/" + AionApi.urlEncode(id), Json.NULL.with("name", Json.of(name)));
             env().println("admitted " + name + "; it joins within 10 s");
         }
         return ExitCode.OK;
     }
 
-    private void list(List<Json> waiting) {
-        if (waiting.isEmpty()) {
-            env().say("No device waits.");
+    private void printApplicants(List<Json> applicants) {
+        if (applicants.isEmpty()) {
+            env().printErr("No device waits.");
             return;
         }
         Table table = new Table("ID", "HOST", "ADDRESS", "ASKED", "ADMITTED AS");
-        waiting.forEach(one ->
-                table.row(one.text("id"), one.text("host"), one.text("address"), one.text("asked"), one.text("name")));
+        applicants.forEach(applicant ->
+                table.addRow(applicant.text("id"), applicant.text("host"), applicant.text("address"), applicant.text("asked"), applicant.text("name")));
         table.lines(Integer.MAX_VALUE).forEach(env()::println);
     }
 }

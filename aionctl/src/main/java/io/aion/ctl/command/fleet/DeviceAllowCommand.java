@@ -25,7 +25,7 @@ public final class DeviceAllowCommand extends AionCommand {
     private List<String> services = new ArrayList<>();
 
     @Option(names = "--only", description = "Revokes the permissions that this command does not list.")
-    private boolean only;
+    private boolean revokeOthers;
 
     @Option(
             names = "--manage",
@@ -43,22 +43,22 @@ public final class DeviceAllowCommand extends AionCommand {
         if (manage && noManage) {
             throw CommandFailedException.usage("--manage and --no-manage exclude each other");
         }
-        boolean sending = !services.isEmpty() || only;
-        if (!sending && !manage && !noManage) {
+        boolean changesSendPermissions = !services.isEmpty() || revokeOthers;
+        if (!changesSendPermissions && !manage && !noManage) {
             throw CommandFailedException.usage(
                     "a microservice is missing, or all, or --manage; --only without one takes all away");
         }
-        Map<String, Json> body = AllowOption.body(services);
-        body.put("only", new Json.Bool(only));
+        Map<String, Json> body = AllowOption.requestBody(services);
+        body.put("only", new Json.Bool(revokeOthers));
         if (manage || noManage) {
             body.put("manage", new Json.Bool(manage));
         }
-        Json device = api.send("PUT", "/api/trust/" + AionApi.escaped(name), new Json.Obj(body));
-        if (sending) {
-            env().println(AllowOption.describe(device));
+        Json device = api.send("PUT", "/api/trust/" + AionApi.urlEncode(name), new Json.Obj(body));
+        if (changesSendPermissions) {
+            env().println(AllowOption.describeAllowed(device));
         }
         if (manage || noManage) {
-            AllowOption.describeManaging(env(), device);
+            AllowOption.printManagePermission(env(), device);
         }
         return ExitCode.OK;
     }

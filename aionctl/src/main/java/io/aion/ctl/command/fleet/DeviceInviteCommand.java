@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 public final class DeviceInviteCommand extends AionCommand {
 
     @Mixin
-    private final AllowOption allowed = new AllowOption();
+    private final AllowOption allowOption = new AllowOption();
 
     @Option(
             names = "--address",
@@ -33,36 +33,36 @@ public final class DeviceInviteCommand extends AionCommand {
             description =
                     "Creates a code for a disk image: up to N clones may become workers once you admit them. Replaces"
                             + " the previous such code; 0 only revokes it.")
-    private @Nullable Integer devices;
+    private @Nullable Integer maxDevices;
 
     @Option(names = "--days", paramLabel = "N", description = "With --devices: the code is valid for N days.")
-    private @Nullable Integer days;
+    private @Nullable Integer validDays;
 
     @Override
     protected ExitCode run(AionApi api) {
-        Map<String, Json> body = allowed.body();
+        Map<String, Json> body = allowOption.requestBody();
         if (address != null) {
             body.put("address", Json.of(address));
         }
-        if (devices != null && days != null && allowed.isNone()) {
-            body.put("devices", Json.of(devices));
-            body.put("days", Json.of(days));
-        } else if (devices != null || days != null) {
+        if (maxDevices != null && validDays != null && allowOption.isEmpty()) {
+            body.put("devices", Json.of(maxDevices));
+            body.put("days", Json.of(validDays));
+        } else if (maxDevices != null || validDays != null) {
             throw CommandFailedException.usage(
                     "a code for a disk image needs both --devices and --days, and takes no --allow");
         }
         String code =
                 api.send("POST", "/api/trust/invitations", new Json.Obj(body)).text("code");
         env().println(code);
-        if (devices != null) {
-            env().say("Put this line into /etc/aion/environment of the image: AION_SEND_ANYTHING_INVITATION=" + code);
-            env().say("'aionctl device admit' lists the clones that wait.");
+        if (maxDevices != null) {
+            env().printErr("Put this line into /etc/aion/environment of the image: AION_SEND_ANYTHING_INVITATION=" + code);
+            env().printErr("'aionctl device admit' lists the clones that wait.");
             return ExitCode.OK;
         }
-        env().say("Within an hour, run on the other device: aionctl device join " + code);
-        env().say("To make that device a worker of this one, add --manage there.");
-        if (allowed.isNone()) {
-            env().say("It may then send to no microservice here. To allow one: aionctl device allow NAME SERVICE");
+        env().printErr("Within an hour, run on the other device: aionctl device join " + code);
+        env().printErr("To make that device a worker of this one, add --manage there.");
+        if (allowOption.isEmpty()) {
+            env().printErr("It may then send to no microservice here. To allow one: aionctl device allow NAME SERVICE");
         }
         return ExitCode.OK;
     }

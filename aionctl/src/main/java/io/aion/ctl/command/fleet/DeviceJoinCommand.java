@@ -5,7 +5,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
-import io.aion.ctl.command.file.FileAnswer;
+import io.aion.ctl.command.file.FileResponse;
 import io.aion.ctl.command.file.FileChange;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
@@ -26,10 +26,10 @@ public final class DeviceJoinCommand extends AionCommand {
             paramLabel = "CODE",
             arity = "1..*",
             description = "The code, in upper or lower case, with or without dashes and spaces.")
-    private List<String> code = new ArrayList<>();
+    private List<String> codeParts = new ArrayList<>();
 
     @Mixin
-    private final AllowOption allowed = new AllowOption();
+    private final AllowOption allowOption = new AllowOption();
 
     @Option(
             names = "--manage",
@@ -48,17 +48,17 @@ public final class DeviceJoinCommand extends AionCommand {
         if (!name.isEmpty()) {
             setDeviceName(api);
         }
-        Map<String, Json> body = allowed.body();
-        body.put("code", Json.of(String.join("", code)));
+        Map<String, Json> body = allowOption.requestBody();
+        body.put("code", Json.of(String.join("", codeParts)));
         if (manage) {
             body.put("manage", new Json.Bool(true));
         }
         Json device = api.send("POST", "/api/trust", new Json.Obj(body));
         env().println("joined " + device.text("name"));
         if (manage) {
-            AllowOption.describeManaging(env(), device);
+            AllowOption.printManagePermission(env(), device);
         } else {
-            env().say(AllowOption.describe(device));
+            env().printErr(AllowOption.describeAllowed(device));
         }
         return ExitCode.OK;
     }
@@ -69,11 +69,11 @@ public final class DeviceJoinCommand extends AionCommand {
                     "this device runs microservices, so --name leaves its services.yml alone. Write deviceName into it,"
                             + " and join without --name");
         }
-        String file = "deviceName: " + JsonWriter.line(Json.of(name)) + "\nmicroservices: {}\n";
-        FileAnswer answer = new FileChange(env(), new OutputOption(), "--name", file, Optional.empty())
+        String yamlText = "deviceName: " + JsonWriter.compact(Json.of(name)) + "\nmicroservices: {}\n";
+        FileResponse response = new FileChange(env(), new OutputOption(), "--name", yamlText, Optional.empty())
                 .submit(api, "PUT", "/api/file");
-        if (answer.hasErrors()) {
-            answer.printFaults(env());
+        if (response.hasErrors()) {
+            response.printFaults(env());
             throw CommandFailedException.usage("that can't be the name of a device; nothing was changed");
         }
     }

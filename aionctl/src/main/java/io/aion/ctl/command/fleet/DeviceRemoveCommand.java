@@ -17,10 +17,10 @@ public final class DeviceRemoveCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        api.send("DELETE", "/api/trust/" + AionApi.escaped(name));
+        api.send("DELETE", "/api/trust/" + AionApi.urlEncode(name));
         env().println("removed " + name);
-        env().say("If " + name + " still runs, remove this device there too.");
-        env().say("Kanban that wait for it stay here. Once services.yml no longer sends to it, 'aionctl drain SERVICE'"
+        env().printErr("If " + name + " still runs, remove this device there too.");
+        env().printErr("Kanban that wait for it stay here. Once services.yml no longer sends to it, 'aionctl drain SERVICE'"
                 + " with the name of their next service moves them to dead.");
         return ExitCode.OK;
     }

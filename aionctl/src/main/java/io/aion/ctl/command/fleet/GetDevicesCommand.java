@@ -1,12 +1,12 @@
 package io.aion.ctl.command.fleet;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.HttpAnswer;
-import io.aion.ctl.command.NamedEntries;
+import io.aion.ctl.api.ApiResponse;
+import io.aion.ctl.command.NameFilter;
 import io.aion.ctl.command.ShowCommand;
-import io.aion.ctl.command.rollout.PartDelivery;
+import io.aion.ctl.command.rollout.WorkerPartDelivery;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
 import java.util.Comparator;
@@ -35,53 +35,53 @@ public final class GetDevicesCommand extends ShowCommand {
     private static final Set<Integer> GATEWAY_ERRORS = Set.of(502, 503, 504);
 
     /** The reason why send-anything's data on trust and transfers is missing, or an empty string. */
-    private String failure = "";
+    private String sendAnythingError = "";
 
     @Mixin
-    private final NamedEntries named = new NamedEntries();
+    private final NameFilter nameFilter = new NameFilter();
 
     @Override
     protected Json fetch(AionApi api) {
         // The service broker knows the configured devices, and send-anything the joined ones. They may be separate
         // processes.
-        failure = "";
-        HttpAnswer configured = api.getResponse("/api/devices");
-        Optional<Json> trusted = querySendAnything(api, "/api/trust");
-        Json all = trusted.isEmpty()
-                ? api.json(configured)
-                : merged(configured.status() == NOT_FOUND ? Json.NULL : api.json(configured), trusted.get());
-        Json known = querySendAnything(api, "/api/transfers")
-                .map(transfers -> withSending(all, transfers))
-                .orElse(all);
-        HttpAnswer workers = api.getResponse("/api/workers");
+        sendAnythingError = "";
+        ApiResponse configured = api.getResponse("/api/devices");
+        Optional<Json> joined = querySendAnything(api, "/api/trust");
+        Json devices = joined.isEmpty()
+                ? api.parseJson(configured)
+                : merge(configured.status() == NOT_FOUND ? Json.NULL : api.parseJson(configured), joined.get());
+        Json withTransfers = querySendAnything(api, "/api/transfers")
+                .map(transfers -> withSendingState(devices, transfers))
+                .orElse(devices);
+        ApiResponse workers = api.getResponse("/api/workers");
         // The list of workers is optional: an older AION and a standby service broker do not provide it.
-        return named.filter(
-                workers.status() == OK ? withWorkers(known, api.json(workers)) : known, "name", "get devices");
+        return nameFilter.filter(
+                workers.status() == OK ? withWorkers(withTransfers, api.parseJson(workers)) : withTransfers, "name", "get devices");
     }
 
     /** Queries send-anything. Returns empty if it is unavailable, so that the configured devices are still shown. */
     private Optional<Json> querySendAnything(AionApi api, String path) {
-        HttpAnswer answer = api.getResponse(path);
-        if (GATEWAY_ERRORS.contains(answer.status())) {
-            failure = answer.problem();
+        ApiResponse response = api.getResponse(path);
+        if (GATEWAY_ERRORS.contains(response.status())) {
+            sendAnythingError = response.errorMessage();
         }
-        return answer.status() == NOT_FOUND || GATEWAY_ERRORS.contains(answer.status())
+        return response.status() == NOT_FOUND || GATEWAY_ERRORS.contains(response.status())
                 ? Optional.empty()
-                : Optional.of(api.json(answer));
+                : Optional.of(api.parseJson(response));
     }
 
     @Override
-    public String note(Json answer) {
-        return failure.isEmpty() ? "" : "who has joined and whether kanban cross is not known: " + failure;
+    public String note(Json response) {
+        return sendAnythingError.isEmpty() ? "" : "who has joined and whether kanban cross is not known: " + sendAnythingError;
     }
 
     /** Adds to each device the state of sending to it, such as "paused", and the reason for that state. */
-    private static Json withSending(Json devices, Json transfers) {
+    private static Json withSendingState(Json devices, Json transfers) {
         return new Json.Arr(devices.items().stream()
                 .<Json>map(device -> {
                     Map<String, Json> fields = new LinkedHashMap<>(device.fields());
                     transfers.items().stream()
-                            .filter(sending -> sending.text("device").equals(device.text("name")))
+                            .filter(transferState -> transferState.text("device").equals(device.text("name")))
                             .forEach(sending -> {
                                 fields.put("sending", sending.at("state"));
                                 fields.put("why", sending.at("why"));
@@ -93,26 +93,26 @@ public final class GetDevicesCommand extends ShowCommand {
 
     /** Adds each worker's status as the field {@code worker}, and sorts the least healthy devices first. */
     private static Json withWorkers(Json devices, Json workers) {
-        Map<String, Json> all = new LinkedHashMap<>();
-        devices.items().forEach(device -> all.put(device.text("name"), device));
+        Map<String, Json> devicesByName = new LinkedHashMap<>();
+        devices.items().forEach(device -> devicesByName.put(device.text("name"), device));
         for (Json worker : workers.items()) {
-            Json device = all.getOrDefault(worker.text("name"), Json.NULL.with("name", worker.at("name")));
-            all.put(worker.text("name"), device.with("worker", worker));
+            Json device = devicesByName.getOrDefault(worker.text("name"), Json.NULL.with("name", worker.at("name")));
+            devicesByName.put(worker.text("name"), device.with("worker", worker));
         }
-        return new Json.Arr(all.values().stream()
-                .sorted(Comparator.comparingInt(device -> HealthText.rank(device.at("worker"))))
+        return new Json.Arr(devicesByName.values().stream()
+                .sorted(Comparator.comparingInt(device -> HealthText.sortRank(device.at("worker"))))
                 .toList());
     }
 
     /** Merges the devices of services.yml and the joined devices by name, and sets the field {@code joined}. */
-    private static Json merged(Json configured, Json trusted) {
+    private static Json merge(Json configured, Json joined) {
         Map<String, Map<String, Json>> devices = new LinkedHashMap<>();
         for (Json device : configured.items()) {
             Map<String, Json> fields = new LinkedHashMap<>(device.fields());
             fields.put("joined", new Json.Bool(false));
             devices.put(device.text("name"), fields);
         }
-        for (Json device : trusted.items()) {
+        for (Json device : joined.items()) {
             Map<String, Json> fields = devices.computeIfAbsent(device.text("name"), _ -> new LinkedHashMap<>());
             fields.putAll(device.fields());
             fields.put("joined", new Json.Bool(true));
@@ -121,7 +121,7 @@ public final class GetDevicesCommand extends ShowCommand {
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column, and "!" prevents truncation. PARKED counts dead letters. PART shows
         // whether a worker has received the services.yml that the master generates for it.
         Table table = new Table(
@@ -142,12 +142,12 @@ public final class GetDevicesCommand extends ShowCommand {
                 "AION HOME",
                 "SENDING",
                 "WHY");
-        for (Json device : answer.items()) {
+        for (Json device : response.items()) {
             Json worker = device.at("worker");
-            table.row(
+            table.addRow(
                     device.text("name"),
                     HealthText.headline(worker),
-                    HealthText.age(worker),
+                    HealthText.reportAge(worker),
                     worker.text("health", "waiting"),
                     worker.text("health", "dead"),
                     worker.text("state"),
@@ -158,26 +158,26 @@ public final class GetDevicesCommand extends ShowCommand {
                     // The cell is blank if send-anything did not say which devices have joined.
                     device.at("joined").isNull() ? "" : device.at("joined").isTrue() ? "yes" : "no",
                     String.join(",", device.at("allowed").texts()),
-                    connected(device),
+                    lastConnection(device),
                     device.text("sshPort"),
                     device.text("username"),
                     device.text("aionHome"),
                     device.text("sending"),
                     device.text("why"));
         }
-        boolean sending =
-                answer.items().stream().anyMatch(device -> !device.at("sending").isNull());
-        boolean workers =
-                answer.items().stream().anyMatch(device -> !device.at("worker").isNull());
-        table.keepIf(sending, "SENDING", "WHY");
-        table.keepIf(workers, "HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION");
+        boolean hasSendingState =
+                response.items().stream().anyMatch(device -> !device.at("sending").isNull());
+        boolean hasWorkers =
+                response.items().stream().anyMatch(device -> !device.at("worker").isNull());
+        table.keepColumnsIf(hasSendingState, "SENDING", "WHY");
+        table.keepColumnsIf(hasWorkers, "HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION");
         // Hide the SSH columns to make space for the worker columns.
-        table.keepIf(!workers, "SSH>", "USER", "AION HOME");
+        table.keepColumnsIf(!hasWorkers, "SSH>", "USER", "AION HOME");
         // Print the notes below the table, so that they are not truncated.
         return Stream.concat(
                         table.linesOr("none", width).stream(),
-                        answer.items().stream()
-                                .flatMap(GetDevicesCommand::reasons)
+                        response.items().stream()
+                                .flatMap(GetDevicesCommand::notes)
                                 .map(Table::printable))
                 .toList();
     }
@@ -186,18 +186,18 @@ public final class GetDevicesCommand extends ShowCommand {
      * Returns the notes on a device: its health alert, why it lacks its configuration, and whether it is this device's
      * master.
      */
-    private static Stream<String> reasons(Json device) {
+    private static Stream<String> notes(Json device) {
         String name = device.text("name");
-        String fault = device.text("masterFault");
-        String trouble = HealthText.trouble(device.at("worker"));
+        String connectionError = device.text("masterFault");
+        String healthAlert = HealthText.describeAlert(device.at("worker"));
         return Stream.of(
-                        trouble.isEmpty() ? "" : name + ": " + trouble,
+                        healthAlert.isEmpty() ? "" : name + ": " + healthAlert,
                         device.text("worker", "why").isEmpty()
                                 ? ""
-                                : name + ": " + PartDelivery.outcome(device.at("worker")),
+                                : name + ": " + WorkerPartDelivery.describeState(device.at("worker")),
                         device.at("manages").isTrue()
                                 ? name + " manages this device"
-                                        + (fault.isEmpty() ? "" : ", but is not connected: " + fault)
+                                        + (connectionError.isEmpty() ? "" : ", but is not connected: " + connectionError)
                                 : "")
                 .filter(line -> !line.isEmpty());
     }
@@ -210,13 +210,13 @@ public final class GetDevicesCommand extends ShowCommand {
         return address.isEmpty() ? "connects by itself" : address;
     }
 
-    private String connected(Json device) {
+    private String lastConnection(Json device) {
         if (!device.at("joined").isTrue()) {
             return "";
         }
-        String seen = device.text("seen");
+        String lastSeen = device.text("seen");
         return device.at("connected").isTrue()
                 ? "now"
-                : seen.isEmpty() ? "never" : Ages.since(seen, env().clock().instant()) + " ago";
+                : lastSeen.isEmpty() ? "never" : TimeText.age(lastSeen, env().clock().instant()) + " ago";
     }
 }

@@ -1,10 +1,10 @@
 package io.aion.ctl.command.fleet;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.NamedEntries;
+import io.aion.ctl.command.NameFilter;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Sizes;
 import io.aion.ctl.output.Table;
 import java.time.Duration;
@@ -21,15 +21,15 @@ import picocli.CommandLine.Mixin;
 public final class GetTransfersCommand extends ShowCommand {
 
     @Mixin
-    private final NamedEntries named = new NamedEntries();
+    private final NameFilter nameFilter = new NameFilter();
 
     @Override
     protected Json fetch(AionApi api) {
-        return named.filter(api.get("/api/transfers"), "device", "get transfers");
+        return nameFilter.filter(api.get("/api/transfers"), "device", "get transfers");
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column, and "!" prevents truncation.
         Table table = new Table(
                 "DEVICE",
@@ -43,8 +43,8 @@ public final class GetTransfersCommand extends ShowCommand {
                 "RATE>",
                 "LEFT>",
                 "WHY");
-        for (Json device : answer.items()) {
-            table.row(
+        for (Json device : response.items()) {
+            table.addRow(
                     device.text("device"),
                     device.text("state"),
                     device.at("queued").isNull() ? "-" : device.text("queued"),
@@ -57,14 +57,14 @@ public final class GetTransfersCommand extends ShowCommand {
                     "",
                     device.text("why"));
             for (Json transfer : device.items("transfers")) {
-                table.row(
+                table.addRow(
                         "",
                         "",
                         "",
                         transfer.text("kanban"),
-                        service(transfer),
+                        directionAndInstance(transfer),
                         transfer.text("files"),
-                        Sizes.of(transfer.at("bytes").number(0)),
+                        Sizes.format(transfer.at("bytes").number(0)),
                         progress(transfer),
                         rate(transfer),
                         timeLeft(transfer),
@@ -76,17 +76,17 @@ public final class GetTransfersCommand extends ShowCommand {
     }
 
     @Override
-    public List<String> watchLines(Json answer) {
+    public List<String> watchLines(Json response) {
         List<String> lines = new ArrayList<>();
-        for (Json device : answer.items()) {
+        for (Json device : response.items()) {
             String name = device.text("device");
             lines.add(Table.printable(name + " " + device.text("state")
                     + (device.at("queued").isNull() ? "" : ", waiting " + device.text("queued"))
                     + reasonSuffix(device)));
             for (Json transfer : device.items("transfers")) {
-                lines.add(Table.printable(name + " kanban " + transfer.text("kanban") + " " + service(transfer) + ", "
+                lines.add(Table.printable(name + " kanban " + transfer.text("kanban") + " " + directionAndInstance(transfer) + ", "
                         + progress(transfer) + " of "
-                        + Sizes.of(transfer.at("bytes").number(0)) + ", " + rate(transfer)
+                        + Sizes.format(transfer.at("bytes").number(0)) + ", " + rate(transfer)
                         + (timeLeft(transfer).isEmpty() ? "" : ", " + timeLeft(transfer) + " left")
                         + reasonSuffix(transfer)));
             }
@@ -95,11 +95,11 @@ public final class GetTransfersCommand extends ShowCommand {
     }
 
     private static String reasonSuffix(Json entry) {
-        String why = entry.text("why");
-        return why.isEmpty() ? "" : ": " + why;
+        String reason = entry.text("why");
+        return reason.isEmpty() ? "" : ": " + reason;
     }
 
-    private static String service(Json transfer) {
+    private static String directionAndInstance(Json transfer) {
         return (transfer.text("direction").equals("in") ? "in for " : "out for ") + transfer.text("service") + "-"
                 + transfer.text("number");
     }
@@ -111,12 +111,12 @@ public final class GetTransfersCommand extends ShowCommand {
     }
 
     private static String rate(Json entry) {
-        return Sizes.of(entry.at("rate").number(0)) + "/s";
+        return Sizes.format(entry.at("rate").number(0)) + "/s";
     }
 
     private static String timeLeft(Json transfer) {
         return transfer.at("left").isNull()
                 ? ""
-                : Ages.of(Duration.ofSeconds((long) transfer.at("left").number(0)));
+                : TimeText.duration(Duration.ofSeconds((long) transfer.at("left").number(0)));
     }
 }

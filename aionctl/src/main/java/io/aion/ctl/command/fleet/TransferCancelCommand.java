@@ -3,7 +3,7 @@ package io.aion.ctl.command.fleet;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.HttpAnswer;
+import io.aion.ctl.api.ApiResponse;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
 import java.util.List;
@@ -20,39 +20,39 @@ public final class TransferCancelCommand extends AionCommand {
     private static final int NOT_FOUND = 404;
 
     @Parameters(paramLabel = "KANBAN", description = "Id of the kanban, as 'aionctl get transfers' shows it.")
-    private String kanban = "";
+    private String kanbanId = "";
 
     @Override
     protected ExitCode run(AionApi api) {
         for (String device : candidateDevices(api.get("/api/transfers"))) {
-            String path = "/api/transfers/" + AionApi.escaped(device) + "/" + AionApi.escaped(kanban);
-            HttpAnswer answer = api.exchange("DELETE", path, "", "");
-            if (answer.status() != NOT_FOUND) {
+            String path = "/api/transfers/" + AionApi.urlEncode(device) + "/" + AionApi.urlEncode(kanbanId);
+            ApiResponse response = api.exchange("DELETE", path, "", "");
+            if (response.status() != NOT_FOUND) {
                 // Throws if the response has an error status.
-                api.json(answer);
-                env().println("cancelled " + kanban + " for " + device);
-                env().say("It is in the dead-letter queue: 'aionctl dead resend' sends it again.");
+                api.parseJson(response);
+                env().println("cancelled " + kanbanId + " for " + device);
+                env().printErr("It is in the dead-letter queue: 'aionctl dead resend' sends it again.");
                 return ExitCode.OK;
             }
         }
         throw CommandFailedException.refused(
-                "kanban " + kanban + " is not on its way; 'aionctl get transfers' lists those that are");
+                "kanban " + kanbanId + " is not on its way; 'aionctl get transfers' lists those that are");
     }
 
     /**
      * Returns the devices to which the kanban may be on its way. AION lists only the transfers that have started. If
      * the kanban is in none of them, every waiting or paused device is a candidate.
      */
-    private List<String> candidateDevices(Json all) {
-        List<String> sending = all.items().stream()
+    private List<String> candidateDevices(Json devices) {
+        List<String> activeTargets = devices.items().stream()
                 .filter(device -> device.items("transfers").stream()
-                        .anyMatch(transfer -> transfer.text("kanban").equals(kanban)
+                        .anyMatch(transfer -> transfer.text("kanban").equals(kanbanId)
                                 && transfer.text("direction").equals("out")))
                 .map(device -> device.text("device"))
                 .toList();
-        return !sending.isEmpty()
-                ? sending
-                : all.items().stream()
+        return !activeTargets.isEmpty()
+                ? activeTargets
+                : devices.items().stream()
                         .filter(device -> List.of("waiting", "paused").contains(device.text("state")))
                         .map(device -> device.text("device"))
                         .toList();

@@ -21,11 +21,11 @@ public final class TransferPauseCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         setPaused(api, device, true);
         env().println("paused " + device);
-        env().say("'aionctl transfer resume " + device + "' resumes sending.");
+        env().printErr("'aionctl transfer resume " + device + "' resumes sending.");
         return ExitCode.OK;
     }
 
     static void setPaused(AionApi api, String device, boolean paused) {
-        api.send("PUT", "/api/transfers/" + AionApi.escaped(device), Json.NULL.with("paused", new Json.Bool(paused)));
+        api.send("PUT", "/api/transfers/" + AionApi.urlEncode(device), Json.NULL.with("paused", new Json.Bool(paused)));
     }
 }

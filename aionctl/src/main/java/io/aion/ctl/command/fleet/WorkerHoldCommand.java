@@ -3,7 +3,7 @@ package io.aion.ctl.command.fleet;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
-import io.aion.ctl.command.rollout.PartDelivery;
+import io.aion.ctl.command.rollout.WorkerPartDelivery;
 import io.aion.ctl.output.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -20,9 +20,9 @@ public abstract class WorkerHoldCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        String path = "/api/workers/" + AionApi.escaped(name) + "/" + spec.name();
+        String path = "/api/workers/" + AionApi.urlEncode(name) + "/" + spec.name();
         env().println(Table.printable(
-                name + ": " + PartDelivery.outcome(api.send("POST", path, "application/json", ""))));
+                name + ": " + WorkerPartDelivery.describeState(api.send("POST", path, "application/json", ""))));
         return ExitCode.OK;
     }
 

@@ -4,7 +4,7 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
-import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,10 +34,10 @@ abstract class DeadChangeCommand extends AionCommand {
     private @Nullable DeadQueue queue;
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     /** Sends the request for one dead letter, and returns the outcome to print. */
-    abstract String change(AionApi api, String path);
+    abstract String process(AionApi api, String path);
 
     @Override
     protected final ExitCode run(AionApi api) {
@@ -46,15 +46,15 @@ abstract class DeadChangeCommand extends AionCommand {
             throw CommandFailedException.usage("give either ids or --all");
         }
         if (all) {
-            if (device.name().isEmpty() && DeviceAnswers.hasWorkers(api)) {
-                env().say(
+            if (deviceOption.name().isEmpty() && FleetResponses.hasWorkers(api)) {
+                env().printErr(
                                 "aionctl: --all is only for the master's own kanban; for those of a worker, add --device NAME");
             }
-            return changeAll(device.target(api));
+            return processAll(deviceOption.targetApi(api));
         }
         for (String id : ids) {
             env().println(id + " "
-                    + DeviceAnswers.callOnOwner(api, device, path(id), owner -> change(owner, path(id))));
+                    + FleetResponses.callOnOwner(api, deviceOption, pathOf(id), owner -> process(owner, pathOf(id))));
         }
         return ExitCode.OK;
     }
@@ -63,40 +63,40 @@ abstract class DeadChangeCommand extends AionCommand {
      * Processes all dead letters in batches, because AION lists only the oldest. Handles each id once, because a resent
      * kanban may fail and reappear.
      */
-    private ExitCode changeAll(AionApi api) {
-        Set<String> seen = new HashSet<>();
-        int refused = 0;
-        for (List<String> next = unseen(api, seen); !next.isEmpty(); next = unseen(api, seen)) {
-            for (String id : next) {
+    private ExitCode processAll(AionApi api) {
+        Set<String> seenIds = new HashSet<>();
+        int refusedCount = 0;
+        for (List<String> batch = fetchUnseenIds(api, seenIds); !batch.isEmpty(); batch = fetchUnseenIds(api, seenIds)) {
+            for (String id : batch) {
                 try {
-                    env().println(id + " " + change(api, path(id)));
+                    env().println(id + " " + process(api, pathOf(id)));
                 } catch (CommandFailedException failure) {
-                    if (failure.exit() != ExitCode.REFUSED || failure.isDenied()) {
+                    if (failure.exitCode() != ExitCode.REFUSED || failure.isDenied()) {
                         throw failure;
                     }
-                    env().say(id + " refused: " + failure.getMessage());
-                    refused++;
+                    env().printErr(id + " refused: " + failure.getMessage());
+                    refusedCount++;
                 }
             }
         }
-        if (seen.isEmpty()) {
-            env().say("there are no dead letters");
+        if (seenIds.isEmpty()) {
+            env().printErr("there are no dead letters");
         }
-        if (refused > 0) {
-            throw CommandFailedException.refused(refused + " of " + seen.size() + " kanban were refused");
+        if (refusedCount > 0) {
+            throw CommandFailedException.refused(refusedCount + " of " + seenIds.size() + " kanban were refused");
         }
         return ExitCode.OK;
     }
 
-    /** Returns the ids of the dead letters that are not in {@code seen}, and adds them to that set. */
-    private List<String> unseen(AionApi api, Set<String> seen) {
+    /** Returns the ids of the dead letters that are not in {@code seenIds}, and adds them to that set. */
+    private List<String> fetchUnseenIds(AionApi api, Set<String> seenIds) {
         return DeadQueue.list(api, queue).stream()
                 .map(letter -> letter.text("id"))
-                .filter(seen::add)
+                .filter(seenIds::add)
                 .toList();
     }
 
-    private static String path(String id) {
-        return "/api/dead/" + AionApi.escaped(id);
+    private static String pathOf(String id) {
+        return "/api/dead/" + AionApi.urlEncode(id);
     }
 }

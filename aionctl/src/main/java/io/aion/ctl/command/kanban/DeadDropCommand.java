@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 public final class DeadDropCommand extends DeadChangeCommand {
 
     @Override
-    String change(AionApi api, String path) {
+    String process(AionApi api, String path) {
         api.send("DELETE", path);
         return "dropped";
     }

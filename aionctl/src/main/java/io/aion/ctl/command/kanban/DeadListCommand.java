@@ -1,7 +1,7 @@
 package io.aion.ctl.command.kanban;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -17,49 +17,49 @@ import picocli.CommandLine.Option;
 public final class DeadListCommand extends ShowCommand {
 
     /** The terminal width from which all columns are shown. */
-    private static final int WIDE = 150;
+    private static final int WIDE_TERMINAL_WIDTH = 150;
 
     @Option(names = "--queue", paramLabel = "QUEUE", description = "Only those in 'dead' or 'unrouted'.")
     private @Nullable DeadQueue queue;
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
-    private DeviceAnswers devices = DeviceAnswers.NONE;
+    private FleetResponses fleetResponses = FleetResponses.NONE;
 
     @Override
     protected Json fetch(AionApi api) {
-        devices = device.askAll(api, "/api/dead?queue=" + (queue == null ? "dead,unrouted" : queue));
+        fleetResponses = deviceOption.queryFleet(api, "/api/dead?queue=" + (queue == null ? "dead,unrouted" : queue));
         return new Json.Arr(
-                devices.isEmpty()
-                        ? DeadQueue.list(device.target(api), queue)
-                        : devices.items().toList());
+                fleetResponses.isEmpty()
+                        ? DeadQueue.list(deviceOption.targetApi(api), queue)
+                        : fleetResponses.items().toList());
     }
 
     @Override
     public String warning(AionApi api) {
-        return devices.warning();
+        return fleetResponses.warning();
     }
 
     @Override
-    public List<String> lines(Json answer, int width) {
+    public List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column, and "!" prevents truncation.
         Table table = new Table("DEVICE", "ID!", "HOST", "QUEUE", "SERVICE", "NO>", "AT", "FLOW!", "REASON");
-        for (Json letter : answer.items()) {
-            table.row(
-                    letter.text("device"),
-                    letter.text("id"),
-                    letter.text("virtualHost"),
-                    letter.text("queue"),
-                    letter.text("service"),
-                    letter.text("number"),
-                    letter.text("at"),
-                    letter.text("trail", "flow"),
-                    letter.text("reason"));
+        for (Json deadLetter : response.items()) {
+            table.addRow(
+                    deadLetter.text("device"),
+                    deadLetter.text("id"),
+                    deadLetter.text("virtualHost"),
+                    deadLetter.text("queue"),
+                    deadLetter.text("service"),
+                    deadLetter.text("number"),
+                    deadLetter.text("at"),
+                    deadLetter.text("trail", "flow"),
+                    deadLetter.text("reason"));
         }
         // A narrow table omits details but keeps the id, which `dead show` needs to display them.
-        return table.keepIf(width >= WIDE, "HOST", "NO>", "AT", "FLOW!")
-                .keepIf(!devices.isEmpty(), "DEVICE")
+        return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "HOST", "NO>", "AT", "FLOW!")
+                .keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE")
                 .linesOr("none", width);
     }
 }

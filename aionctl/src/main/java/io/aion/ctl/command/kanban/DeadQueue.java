@@ -15,18 +15,18 @@ enum DeadQueue {
     /** Kanban whose connection key matches no entry of {@code nextService}. */
     unrouted;
 
-    /** Lists the kanban in one queue, or in both if {@code only} is null. Each result has the field {@code queue}. */
-    static List<Json> list(AionApi api, @Nullable DeadQueue only) {
-        List<Json> letters = new ArrayList<>();
+    /** Lists the kanban in one queue, or in both if {@code filter} is null. Each result has the field {@code queue}. */
+    static List<Json> list(AionApi api, @Nullable DeadQueue filter) {
+        List<Json> deadLetters = new ArrayList<>();
         for (DeadQueue queue : values()) {
-            if (only == null || only == queue) {
-                for (Json letter : api.get("/api/dead?queue=" + queue).items()) {
-                    Map<String, Json> fields = new LinkedHashMap<>(letter.fields());
+            if (filter == null || filter == queue) {
+                for (Json deadLetter : api.get("/api/dead?queue=" + queue).items()) {
+                    Map<String, Json> fields = new LinkedHashMap<>(deadLetter.fields());
                     fields.putIfAbsent("queue", Json.of(queue.name()));
-                    letters.add(new Json.Obj(fields));
+                    deadLetters.add(new Json.Obj(fields));
                 }
             }
         }
-        return letters;
+        return deadLetters;
     }
 }

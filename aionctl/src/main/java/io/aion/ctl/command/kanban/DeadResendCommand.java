@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 public final class DeadResendCommand extends DeadChangeCommand {
 
     @Override
-    String change(AionApi api, String path) {
-        String to = api.send("POST", path + "/resend").text("to");
-        return to.isEmpty() ? "resent" : "resent to " + to;
+    String process(AionApi api, String path) {
+        String target = api.send("POST", path + "/resend").text("to");
+        return target.isEmpty() ? "resent" : "resent to " + target;
     }
 }

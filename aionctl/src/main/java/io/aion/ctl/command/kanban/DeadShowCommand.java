@@ -1,7 +1,7 @@
 package io.aion.ctl.command.kanban;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -19,16 +19,16 @@ public final class DeadShowCommand extends ShowCommand {
     private String id = "";
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected Json fetch(AionApi api) {
-        String path = "/api/dead/" + AionApi.escaped(id);
-        return DeviceAnswers.callOnOwner(api, device, path, owner -> owner.get(path));
+        String path = "/api/dead/" + AionApi.urlEncode(id);
+        return FleetResponses.callOnOwner(api, deviceOption, path, owner -> owner.get(path));
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
-        return YamlWriter.write(answer).lines().toList();
+    protected List<String> formatLines(Json response, int width) {
+        return YamlWriter.write(response).lines().toList();
     }
 }

@@ -8,11 +8,11 @@ import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.command.TimeArguments;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.RouteText;
 import io.aion.ctl.output.Table;
-import io.aion.ctl.trial.compare.Report;
-import io.aion.ctl.trial.recording.LogSpan;
+import io.aion.ctl.trial.compare.FindingsCollector;
+import io.aion.ctl.trial.recording.LogRangeReader;
 import io.aion.ctl.trial.recording.RecordingWriter;
 import io.aion.services.split.OfflineFile;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 public final class GetKanbanCommand extends ShowCommand {
 
     /** The terminal width from which all columns are shown. */
-    private static final int WIDE = 150;
+    private static final int WIDE_TERMINAL_WIDTH = 150;
     /** The maximum number of kanban in one response. */
     private static final int MAX_LIMIT = 1_000;
 
@@ -57,7 +57,7 @@ public final class GetKanbanCommand extends ShowCommand {
             names = "--meta",
             paramLabel = "PATH=VALUE",
             description = "Only those with this value in the metadata, such as result.class=bolt. May be repeated.")
-    private Map<String, String> meta = new LinkedHashMap<>();
+    private Map<String, String> metadataFilters = new LinkedHashMap<>();
 
     @Option(
             names = "--limit",
@@ -72,18 +72,18 @@ public final class GetKanbanCommand extends ShowCommand {
             description =
                     "Writes all that match into this file, oldest first and without a limit: as CSV if its name ends with .csv,"
                             + " else as JSON Lines, which 'test' and 'try' read.")
-    private @Nullable Path save;
+    private @Nullable Path saveFile;
 
     @Option(names = "--files", description = "With --save: also copies their files, into the folder FILE.files.")
     private boolean withFiles;
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected ExitCode run(AionApi api) {
-        if (save != null) {
-            save(api, save);
+        if (saveFile != null) {
+            saveRecording(api, saveFile);
             return ExitCode.OK;
         }
         if (withFiles) {
@@ -94,96 +94,96 @@ public final class GetKanbanCommand extends ShowCommand {
 
     @Override
     protected Json fetch(AionApi api) {
-        Map<String, String> query = conditions(from, to);
+        Map<String, String> query = filterParameters(from, to);
         query.put("limit", Integer.toString(limit));
-        return LogLagNote.get(device.target(api), "/api/kanban?" + queryString(query));
+        return LogLagNote.queryLog(deviceOption.targetApi(api), "/api/kanban?" + queryString(query));
     }
 
-    private void save(AionApi api, Path file) {
+    private void saveRecording(AionApi api, Path file) {
         // The time range is not a filter here, because LogSpan takes it separately.
-        Map<String, String> query = conditions(null, null);
+        Map<String, String> query = filterParameters(null, null);
         Instant now = env().clock().instant();
-        LogSpan span = new LogSpan(
-                device.target(api),
+        LogRangeReader span = new LogRangeReader(
+                deviceOption.targetApi(api),
                 query.isEmpty() ? "" : "&" + queryString(query),
                 from == null ? Instant.EPOCH : TimeArguments.parse("--from", from, now),
                 to == null ? now : TimeArguments.parse("--to", to, now));
-        byte[] servicesYml = api.text("/api/file", false).getBytes(StandardCharsets.UTF_8);
+        byte[] servicesYml = api.getText("/api/file", false).getBytes(StandardCharsets.UTF_8);
         RecordingWriter writer = new RecordingWriter(span, file, withFiles);
         writer.write();
-        env().say("saved " + Report.number(writer.written()) + " kanban to " + file);
-        if (writer.skipped() > 0) {
-            env().say(Report.number(writer.skipped()) + " more are left out, because their files are gone");
+        env().printErr("saved " + FindingsCollector.formatCount(writer.writtenCount()) + " kanban to " + file);
+        if (writer.skippedCount() > 0) {
+            env().printErr(FindingsCollector.formatCount(writer.skippedCount()) + " more are left out, because their files are gone");
         }
         PersonalDataNote.print(
                 env(),
                 OfflineFile.readAccepted(servicesYml, "services.yml", Set.of())
                         .split()
                         .overview(),
-                writer.services());
+                writer.senders());
         if (!warning(api).isEmpty()) {
-            env().say(warning(api));
+            env().printErr(warning(api));
         }
     }
 
-    private Map<String, String> conditions(@Nullable String begin, @Nullable String end) {
+    private Map<String, String> filterParameters(@Nullable String fromTime, @Nullable String toTime) {
         Map<String, String> query = new LinkedHashMap<>();
         putIfSet(query, "flow", flow);
-        putIfSet(query, "service", service == null ? null : CommandAliases.service(service));
-        putIfSet(query, "from", begin);
-        putIfSet(query, "to", end);
-        meta.forEach((path, value) -> query.put("meta." + path, value));
+        putIfSet(query, "service", service == null ? null : CommandAliases.serviceName(service));
+        putIfSet(query, "from", fromTime);
+        putIfSet(query, "to", toTime);
+        metadataFilters.forEach((path, value) -> query.put("meta." + path, value));
         return query;
     }
 
     private static String queryString(Map<String, String> query) {
         return query.entrySet().stream()
-                .map(entry -> AionApi.escaped(entry.getKey()) + "=" + AionApi.escaped(entry.getValue()))
+                .map(entry -> AionApi.urlEncode(entry.getKey()) + "=" + AionApi.urlEncode(entry.getValue()))
                 .collect(Collectors.joining("&"));
     }
 
     @Override
     public String warning(AionApi api) {
-        return LogLagNote.fetch(device.target(api));
+        return LogLagNote.fetch(deviceOption.targetApi(api));
     }
 
     @Override
-    public String note(Json answer) {
-        String oldest = answer.text("oldest");
-        String reach = oldest.isEmpty()
+    public String note(Json response) {
+        String oldest = response.text("oldest");
+        String retentionNote = oldest.isEmpty()
                 ? ""
-                : "the log reaches back " + Ages.since(oldest, env().clock().instant()) + ", to " + oldest;
-        return Stream.of(olderMatches(answer), reach)
+                : "the log reaches back " + TimeText.age(oldest, env().clock().instant()) + ", to " + oldest;
+        return Stream.of(olderMatchesNote(response), retentionNote)
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n"));
     }
 
-    private String olderMatches(Json answer) {
-        return answer.at("complete") instanceof Json.Bool(boolean complete) && !complete
+    private String olderMatchesNote(Json response) {
+        return response.at("complete") instanceof Json.Bool(boolean complete) && !complete
                 ? "there are older matches; to see them use " + (limit < MAX_LIMIT ? "--limit, " : "")
                         + "--to, or --save FILE for all"
                 : "";
     }
 
     @Override
-    public List<String> lines(Json answer, int width) {
+    public List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column, and "!" prevents truncation.
         Table table = new Table("AGE>", "SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
-        for (Json kanban : answer.items("kanban")) {
-            table.row(
-                    Ages.since(sentTime(kanban), env().clock().instant()),
+        for (Json kanban : response.items("kanban")) {
+            table.addRow(
+                    TimeText.age(sentTime(kanban), env().clock().instant()),
                     sentTime(kanban),
                     kanban.text("service"),
                     kanban.text("number"),
                     RouteText.format(kanban),
-                    Ages.millis(Ages.between(kanban.text("entered"), kanban.text("left"))),
+                    TimeText.millis(TimeText.millisBetween(kanban.text("entered"), kanban.text("left"))),
                     kanban.text("flow"),
                     kanban.text("id"),
-                    content(kanban));
+                    metadataOrError(kanban));
         }
         // A narrow table keeps the flow id, which `trace` needs.
-        return table.keepIf(width >= WIDE, "SENT", "NO>", "WORK MS>", "ID!")
-                .keepIf(width < WIDE, "AGE>")
+        return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "SENT", "NO>", "WORK MS>", "ID!")
+                .keepColumnsIf(width < WIDE_TERMINAL_WIDTH, "AGE>")
                 .lines(width);
     }
 
@@ -193,9 +193,9 @@ public final class GetKanbanCommand extends ShowCommand {
     }
 
     /** Returns the metadata or, for an invalid message, the error in the JSON field "bad". */
-    private static String content(Json kanban) {
-        String bad = kanban.text("bad");
-        return bad.isEmpty() ? kanban.text("metadata") : bad;
+    private static String metadataOrError(Json kanban) {
+        String error = kanban.text("bad");
+        return error.isEmpty() ? kanban.text("metadata") : error;
     }
 
     private static void putIfSet(Map<String, String> query, String key, @Nullable String value) {

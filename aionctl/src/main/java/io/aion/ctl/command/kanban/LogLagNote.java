@@ -17,15 +17,15 @@ public final class LogLagNote {
     }
 
     /** Queries the log. If that fails while the store lags, reports the lag instead of an unreachable AION. */
-    static Json get(AionApi api, String path) {
+    static Json queryLog(AionApi api, String path) {
         try {
             return api.get(path);
         } catch (CommandFailedException e) {
-            String lag = e.exit() == ExitCode.UNREACHABLE ? fetch(api) : "";
+            String lagWarning = e.exitCode() == ExitCode.UNREACHABLE ? fetch(api) : "";
             // Keep the original failure if there is no lag, or if its message already reports the lag.
-            throw lag.isEmpty() || String.valueOf(e.getMessage()).contains(" behind: ")
+            throw lagWarning.isEmpty() || String.valueOf(e.getMessage()).contains(" behind: ")
                     ? e
-                    : new CommandFailedException(ExitCode.UNREACHABLE, "no answer from the log's store; " + lag);
+                    : new CommandFailedException(ExitCode.UNREACHABLE, "no answer from the log's store; " + lagWarning);
         }
     }
 }

@@ -19,13 +19,13 @@ public final class PersonalDataNote {
      */
     public static void print(Env env, ServicesFile file, Set<String> senders) {
         Set<String> upstream = new Wiring(file, Set.of()).upstream(senders, _ -> true);
-        List<String> personal = file.microservices().values().stream()
+        List<String> personalDataSources = file.microservices().values().stream()
                 .filter(service -> senders.contains(service.name()) || upstream.contains(service.name()))
                 .filter(service -> service.personalData().isPresent())
                 .map(PersonalDataNote::describe)
                 .toList();
-        if (!personal.isEmpty()) {
-            env.say("warning: the recording may hold personal data of " + String.join(", ", personal)
+        if (!personalDataSources.isEmpty()) {
+            env.printErr("warning: the recording may hold personal data of " + String.join(", ", personalDataSources)
                     + ". 'aionctl erase' and 'keep' do not reach it: delete it yourself");
         }
     }

@@ -32,7 +32,7 @@ public final class SendCommand extends AionCommand {
             paramLabel = "N",
             defaultValue = "1",
             description = "Instance number. Default: ${DEFAULT-VALUE}.")
-    private int number = 1;
+    private int instanceNumber = 1;
 
     @Option(
             names = {"-m", "--metadata"},
@@ -59,20 +59,20 @@ public final class SendCommand extends AionCommand {
         if (dataPath != null) {
             kanban.put("dataPath", Json.of(dataPath));
         }
-        kanban.put("metadata", metadata());
-        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(service)) + "/" + number + "/kanban";
-        Json answer = api.send("POST", path, new Json.Obj(kanban));
-        output.show(env(), answer, width -> {
+        kanban.put("metadata", parseMetadata());
+        String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(service)) + "/" + instanceNumber + "/kanban";
+        Json response = api.send("POST", path, new Json.Obj(kanban));
+        output.show(env(), response, width -> {
             Table table = new Table("ID", "FLOW");
-            table.row(answer.text("id"), answer.text("flow"));
+            table.addRow(response.text("id"), response.text("flow"));
             return table.lines(width);
         });
         return ExitCode.OK;
     }
 
-    private Json metadata() {
+    private Json parseMetadata() {
         try {
-            Json json = JsonReader.read(text());
+            Json json = JsonReader.read(readMetadataText());
             if (!(json instanceof Json.Obj)) {
                 throw CommandFailedException.usage("--metadata must be a JSON object, such as '{\"load\": 1}'");
             }
@@ -82,7 +82,7 @@ public final class SendCommand extends AionCommand {
         }
     }
 
-    private String text() {
+    private String readMetadataText() {
         if (!metadata.equals("-") && !metadata.startsWith("@")) {
             return metadata;
         }

@@ -18,17 +18,17 @@ public final class GetPicksCommand extends ShowCommand {
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column.
         Table table = new Table("LAST", "TIMES>", "SEVERITY", "SERVICE", "REASON", "TEXT");
-        for (Json pick : answer.items("picks")) {
-            table.row(
+        for (Json pick : response.items("picks")) {
+            table.addRow(
                     pick.text("last"),
                     pick.text("count"),
                     pick.text("severity"),
                     pick.text("service"),
-                    reason(pick.at("reason")),
-                    text(pick));
+                    reasonLabel(pick.at("reason")),
+                    describe(pick));
         }
         return table.linesOr("none", width);
     }
@@ -37,15 +37,15 @@ public final class GetPicksCommand extends ShowCommand {
      * Returns the log line or, for a pick that reports an event such as a health alert (trouble), a description of the
      * event.
      */
-    private static String text(Json pick) {
+    private static String describe(Json pick) {
         Json values = pick.at("reason", "values");
         return switch (pick.text("reason", "code")) {
             case "rollout", "outage" -> values.text("text");
             case "stuck" -> "it runs, but handles none of the kanban that wait";
             case "cycle" ->
                 CycleText.onTimePercent(values) + " on time, goal "
-                        + CycleText.plain(values.at("goal").number(0)) + "% ("
-                        + CycleText.cause(values.text("cause")) + ")";
+                        + CycleText.formatNumber(values.at("goal").number(0)) + "% ("
+                        + CycleText.causeName(values.text("cause")) + ")";
             default -> (values.at("trouble").isNull() ? pick : values).text("text");
         };
     }
@@ -54,7 +54,7 @@ public final class GetPicksCommand extends ShowCommand {
      * Returns the code of the health alert, or else the code of the pick's reason. For the code {@code rule}, returns
      * the text of the rule that picked the line.
      */
-    private static String reason(Json reason) {
+    private static String reasonLabel(Json reason) {
         Json trouble = reason.at("values", "trouble");
         String code = (trouble.isNull() ? reason.at("code") : trouble).text();
         return code.equals("rule") ? reason.at("values").text("text") : code;

@@ -5,9 +5,9 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
-import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.Pause;
+import io.aion.ctl.command.PollDelay;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.InterleavedOutput;
 import io.aion.threads.Threads;
@@ -42,22 +42,22 @@ public final class LogsCommand extends AionCommand {
     private static final int DEFAULT_LINES = 100;
 
     /** Matches an instance name, such as {@code reader-001}, or {@code reader-1} as in this command's line prefix. */
-    private static final Pattern INSTANCE = Pattern.compile("(.+)-0{0,2}([1-9][0-9]{0,2})");
+    private static final Pattern INSTANCE_NAME = Pattern.compile("(.+)-0{0,2}([1-9][0-9]{0,2})");
 
     @Parameters(paramLabel = "SERVICE", description = "Name of the microservice, or of one instance: reader-001.")
-    private String service = "";
+    private String nameArgument = "";
 
     @Option(
             names = {"-n", "--number"},
             paramLabel = "N",
             description = "Only this instance.")
-    private @Nullable Integer number;
+    private @Nullable Integer instanceNumber;
 
     @Option(
             names = {"--lines", "--tail"},
             paramLabel = "N",
             description = "Number of last lines; -1 for the most that AION allows. Default: 100; with --since, -1.")
-    private @Nullable Integer lines;
+    private @Nullable Integer lineCount;
 
     @Option(
             names = {"--since", "--since-time"},
@@ -79,40 +79,40 @@ public final class LogsCommand extends AionCommand {
     private boolean previous;
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     /**
      * The microservice's name. If the user typed an instance name such as {@code reader-001}, this field holds that
-     * name until it is split into the microservice's name and {@link #number}.
+     * name until it is split into the microservice's name and {@link #instanceNumber}.
      */
-    private String name = "";
+    private String serviceName = "";
     /** The last connection error that was printed, or an empty string. */
     private String lastError = "";
 
     @Override
     protected ExitCode run(AionApi master) {
-        AionApi api = device.target(master);
+        AionApi api = deviceOption.targetApi(master);
         if (previous && (follow || since != null)) {
             throw CommandFailedException.usage(
                     "--previous shows a run that has ended, so it takes neither --follow nor --since");
         }
-        name = CommandAliases.service(service);
-        boolean withNumber = number != null;
+        serviceName = CommandAliases.serviceName(nameArgument);
+        boolean hasNumberOption = instanceNumber != null;
         InterleavedOutput output = new InterleavedOutput(env().out());
         try {
             if (printFromWorkers(master, output)) {
                 return ExitCode.OK;
             }
             if (since == null) {
-                print(api, resolveNumbers(api), output);
+                print(api, resolveInstanceNumbers(api), output);
             } else {
                 printSince(api, since, output);
             }
         } catch (CommandFailedException e) {
             // The user may have meant -n as the number of lines, as in docker, journalctl and tail. Add a hint.
-            throw e.exit() == ExitCode.REFUSED && !e.isDenied() && withNumber
+            throw e.exitCode() == ExitCode.REFUSED && !e.isDenied() && hasNumberOption
                     ? new CommandFailedException(
-                            e.exit(), e.getMessage() + " (-n chooses an instance; --tail is the number of lines)")
+                            e.exitCode(), e.getMessage() + " (-n chooses an instance; --tail is the number of lines)")
                     : e;
         } finally {
             output.endLine();
@@ -126,40 +126,40 @@ public final class LogsCommand extends AionCommand {
      * @return false if the caller should read the output of a single device instead
      */
     private boolean printFromWorkers(AionApi master, InterleavedOutput output) {
-        DeviceAnswers devices = device.askAll(master, "/api/services");
+        FleetResponses fleet = deviceOption.queryFleet(master, "/api/services");
         // The first response is the master's.
-        Set<String> onMaster = WorkerLogs.services(devices.all().stream().limit(1));
-        Set<String> onWorkers = WorkerLogs.services(devices.all().stream().skip(1));
-        Matcher instance = INSTANCE.matcher(name);
+        Set<String> masterServices = WorkerLogs.serviceNames(fleet.responses().stream().limit(1));
+        Set<String> workerServices = WorkerLogs.serviceNames(fleet.responses().stream().skip(1));
+        Matcher nameMatcher = INSTANCE_NAME.matcher(serviceName);
         // Three cases need the stored logs: --device with --follow, the name of an instance on a worker, and the name
         // of a microservice on a worker. In every other case, the last branch returns false.
-        if (device.name().isPresent() && follow) {
+        if (deviceOption.name().isPresent() && follow) {
             // Checks that the device has the microservice, and splits an instance name into name and number.
-            resolveNumbers(device.target(master));
-        } else if (number == null
-                && !onMaster.contains(name)
-                && !onWorkers.contains(name)
-                && instance.matches()
-                && onWorkers.contains(instance.group(1))) {
-            name = instance.group(1);
-            number = Integer.valueOf(instance.group(2));
-        } else if (!onWorkers.contains(name)) {
-            if (!devices.warning().isEmpty()) {
-                env().say(devices.warning());
+            resolveInstanceNumbers(deviceOption.targetApi(master));
+        } else if (instanceNumber == null
+                && !masterServices.contains(serviceName)
+                && !workerServices.contains(serviceName)
+                && nameMatcher.matches()
+                && workerServices.contains(nameMatcher.group(1))) {
+            serviceName = nameMatcher.group(1);
+            instanceNumber = Integer.valueOf(nameMatcher.group(2));
+        } else if (!workerServices.contains(serviceName)) {
+            if (!fleet.warning().isEmpty()) {
+                env().printErr(fleet.warning());
             }
             return false;
         }
         if (previous) {
             throw CommandFailedException.usage(
-                    "'" + name + "' runs on workers; with --previous, choose one: --device NAME");
+                    "'" + serviceName + "' runs on workers; with --previous, choose one: --device NAME");
         }
         // The instance number 0 selects all instances.
         WorkerLogs logs =
-                new WorkerLogs(env(), master, device, StoredLogs.query(name, number == null ? 0 : number), output);
+                new WorkerLogs(env(), master, deviceOption, StoredLogs.requestPath(serviceName, instanceNumber == null ? 0 : instanceNumber), output);
         int defaultLines = since == null ? DEFAULT_LINES : MAX_LINES;
         logs.printLast(
                 since == null ? "" : StoredLogs.validateTime(since),
-                lines == null ? defaultLines : lines < 0 ? MAX_LINES : lines);
+                lineCount == null ? defaultLines : lineCount < 0 ? MAX_LINES : lineCount);
         if (follow) {
             logs.follow();
         }
@@ -174,29 +174,29 @@ public final class LogsCommand extends AionCommand {
         List<Integer> numbers = List.of();
         Optional<CommandFailedException> notFound = Optional.empty();
         try {
-            numbers = resolveNumbers(api);
+            numbers = resolveInstanceNumbers(api);
         } catch (CommandFailedException e) {
-            if (e.exit() != ExitCode.REFUSED || follow) {
+            if (e.exitCode() != ExitCode.REFUSED || follow) {
                 throw e;
             }
             notFound = Optional.of(e);
         }
-        int limit = lines == null || lines < 0 ? MAX_LINES : lines;
-        List<Json> stored = StoredLogs.since(api, name, number == null ? 0 : number, from, limit);
-        if (stored.isEmpty() && notFound.isPresent()) {
+        int limit = lineCount == null || lineCount < 0 ? MAX_LINES : lineCount;
+        List<Json> storedLines = StoredLogs.fetchSince(api, serviceName, instanceNumber == null ? 0 : instanceNumber, from, limit);
+        if (storedLines.isEmpty() && notFound.isPresent()) {
             throw notFound.get();
         }
-        if (stored.size() == MAX_LINES) {
-            env().say("aionctl: these are the last " + MAX_LINES + " lines; the page Logs (aionctl web) has all");
+        if (storedLines.size() == MAX_LINES) {
+            env().printErr("aionctl: these are the last " + MAX_LINES + " lines; the page Logs (aionctl web) has all");
         }
-        for (Json line : stored) {
-            String prefix = numbers.size() > 1 ? name + "-" + line.text("number") + " | " : "";
-            output.source(prefix).add(line.text("text") + "\n");
+        for (Json line : storedLines) {
+            String prefix = numbers.size() > 1 ? serviceName + "-" + line.text("number") + " | " : "";
+            output.createSource(prefix).write(line.text("text") + "\n");
         }
         if (follow) {
             env().out().flush();
             // Stream only new lines, because the earlier ones were just printed.
-            lines = 0;
+            lineCount = 0;
             print(api, numbers, output);
         }
     }
@@ -204,14 +204,14 @@ public final class LogsCommand extends AionCommand {
     /** Prints the output of the given instances: one after the other, or concurrently with {@code --follow}. */
     private void print(AionApi api, List<Integer> numbers, InterleavedOutput output) {
         if (numbers.size() == 1) {
-            print(api, numbers.getFirst(), output.source(""));
+            print(api, numbers.getFirst(), output.createSource(""));
             return;
         }
         List<Thread> readers = new ArrayList<>();
         List<CommandFailedException> failures = new CopyOnWriteArrayList<>();
         for (int instance : numbers) {
-            InterleavedOutput.Source source = output.source(name + "-" + instance + " | ");
-            Runnable read = () -> {
+            InterleavedOutput.Source source = output.createSource(serviceName + "-" + instance + " | ");
+            Runnable printTask = () -> {
                 try {
                     print(api, instance, source);
                 } catch (CommandFailedException e) {
@@ -219,9 +219,9 @@ public final class LogsCommand extends AionCommand {
                 }
             };
             if (follow) {
-                readers.add(Thread.ofVirtual().start(read));
+                readers.add(Thread.ofVirtual().start(printTask));
             } else {
-                read.run();
+                printTask.run();
             }
         }
         readers.forEach(reader -> Threads.untilInterrupted(reader::join));
@@ -234,32 +234,32 @@ public final class LogsCommand extends AionCommand {
      * Resolves the name to instance numbers. A name such as {@code press-2} is ambiguous. It is tried as a
      * microservice's name first, and then as instance 2 of {@code press}.
      */
-    private List<Integer> resolveNumbers(AionApi api) {
-        if (number != null) {
-            return List.of(number);
+    private List<Integer> resolveInstanceNumbers(AionApi api) {
+        if (instanceNumber != null) {
+            return List.of(instanceNumber);
         }
         try {
-            return numbersOf(api, name);
+            return fetchInstanceNumbers(api, serviceName);
         } catch (CommandFailedException e) {
-            Matcher instance = INSTANCE.matcher(name);
-            if (e.exit() != ExitCode.REFUSED || !instance.matches()) {
+            Matcher nameMatcher = INSTANCE_NAME.matcher(serviceName);
+            if (e.exitCode() != ExitCode.REFUSED || !nameMatcher.matches()) {
                 throw e;
             }
             try {
-                numbersOf(api, instance.group(1));
-            } catch (CommandFailedException neither) {
+                fetchInstanceNumbers(api, nameMatcher.group(1));
+            } catch (CommandFailedException ignored) {
                 throw e;
             }
-            name = instance.group(1);
-            number = Integer.valueOf(instance.group(2));
-            return List.of(number);
+            serviceName = nameMatcher.group(1);
+            instanceNumber = Integer.valueOf(nameMatcher.group(2));
+            return List.of(instanceNumber);
         }
     }
 
-    private static List<Integer> numbersOf(AionApi api, String name) {
-        List<Integer> numbers = api.get("/api/services/" + AionApi.escaped(name)).items("instances").stream()
+    private static List<Integer> fetchInstanceNumbers(AionApi api, String name) {
+        List<Integer> numbers = api.get("/api/services/" + AionApi.urlEncode(name)).items("instances").stream()
                 .map(instance -> (int) instance.at("number").number(0))
-                .filter(each -> each > 0)
+                .filter(value -> value > 0)
                 .distinct()
                 .sorted()
                 .toList();
@@ -271,16 +271,16 @@ public final class LogsCommand extends AionCommand {
 
     /** Prints the output of one instance and, with {@code --follow}, reconnects whenever the stream ends. */
     private void print(AionApi api, int instance, InterleavedOutput.Source source) {
-        print(api, instance, lines == null ? DEFAULT_LINES : lines < 0 ? MAX_LINES : lines, source);
+        print(api, instance, lineCount == null ? DEFAULT_LINES : lineCount < 0 ? MAX_LINES : lineCount, source);
         // Reconnect, because AION closes the stream after a long idle time, when too many clients follow, and at
         // shutdown.
-        while (follow && !env().out().checkError() && Pause.sleep(Long.MAX_VALUE, RECONNECT_DELAY)) {
+        while (follow && !env().out().checkError() && PollDelay.sleep(Long.MAX_VALUE, RECONNECT_DELAY)) {
             try {
                 source.onReconnect();
                 print(api, instance, 0, source);
                 reportError("");
             } catch (CommandFailedException e) {
-                if (e.exit() != ExitCode.UNREACHABLE) {
+                if (e.exitCode() != ExitCode.UNREACHABLE) {
                     throw e;
                 }
                 reportError("aionctl: " + e.getMessage());
@@ -294,18 +294,18 @@ public final class LogsCommand extends AionCommand {
      */
     private synchronized void reportError(String message) {
         if (!message.isEmpty() && !message.equals(lastError)) {
-            env().say(message);
+            env().printErr(message);
             env().err().flush();
         }
         lastError = message;
     }
 
-    /** Makes one request for an instance's output, starting with its last {@code tail} lines. */
-    private void print(AionApi api, int instance, int tail, InterleavedOutput.Source source) {
-        String path = "/api/services/" + AionApi.escaped(name) + "/" + instance
-                + (previous ? "/log/previous?lines=" + tail : "/log?lines=" + tail + "&follow=" + follow);
+    /** Makes one request for an instance's output, starting with its last {@code tailLines} lines. */
+    private void print(AionApi api, int instance, int tailLines, InterleavedOutput.Source source) {
+        String path = "/api/services/" + AionApi.urlEncode(serviceName) + "/" + instance
+                + (previous ? "/log/previous?lines=" + tailLines : "/log?lines=" + tailLines + "&follow=" + follow);
         api.stream(path, follow, chunk -> {
-            source.add(chunk);
+            source.write(chunk);
             if (follow && env().out().checkError()) {
                 // Standard output was closed, for example by `head`. Exit silently.
                 throw new CommandFailedException(ExitCode.OK, "");

@@ -17,39 +17,39 @@ final class StoredLogs {
      * A rough check of {@code --since}. The server validates the value exactly, but its error message names a URL
      * parameter instead of the option.
      */
-    private static final Pattern TIME = Pattern.compile("[0-9]+[smhd]|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)");
+    private static final Pattern TIME_PATTERN = Pattern.compile("[0-9]+[smhd]|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)");
 
     private StoredLogs() {}
 
     /**
      * Returns a limited number of the newest lines since a time, oldest first.
      *
-     * @param number the instance number, or 0 for all instances
+     * @param instanceNumber the instance number, or 0 for all instances
      * @param from the time, in a format that {@code GET /api/logs} accepts
      */
-    static List<Json> since(AionApi api, String service, int number, String from, int limit) {
-        String query = query(service, number) + "&from=" + AionApi.escaped(validateTime(from));
+    static List<Json> fetchSince(AionApi api, String service, int instanceNumber, String from, int limit) {
+        String path = requestPath(service, instanceNumber) + "&from=" + AionApi.urlEncode(validateTime(from));
         List<Json> lines = new ArrayList<>();
-        String page = "";
+        String pageParameter = "";
         while (lines.size() < limit) {
-            Json answer = api.get(query + "&limit=" + Math.min(PAGE_SIZE, limit - lines.size()) + page);
-            lines.addAll(answer.items("lines"));
-            if (answer.at("next").isNull()) {
+            Json response = api.get(path + "&limit=" + Math.min(PAGE_SIZE, limit - lines.size()) + pageParameter);
+            lines.addAll(response.items("lines"));
+            if (response.at("next").isNull()) {
                 break;
             }
-            page = "&page=" + AionApi.escaped(answer.text("next"));
+            pageParameter = "&page=" + AionApi.urlEncode(response.text("next"));
         }
         return lines.reversed();
     }
 
     /** Returns the request path for an instance's lines. The number 0 selects all instances. */
-    static String query(String service, int number) {
-        return "/api/logs?service=" + AionApi.escaped(service) + (number == 0 ? "" : "&number=" + number);
+    static String requestPath(String service, int instanceNumber) {
+        return "/api/logs?service=" + AionApi.urlEncode(service) + (instanceNumber == 0 ? "" : "&number=" + instanceNumber);
     }
 
     /** Validates and returns the value of {@code --since}. */
     static String validateTime(String from) {
-        if (!TIME.matcher(from).matches()) {
+        if (!TIME_PATTERN.matcher(from).matches()) {
             throw CommandFailedException.usage(
                     "--since must be 90s, 15m, 2h, 7d or a time such as 2026-01-31T10:20:30Z, not '" + from + "'");
         }

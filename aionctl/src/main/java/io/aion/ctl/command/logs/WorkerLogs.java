@@ -4,9 +4,9 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.Pause;
+import io.aion.ctl.command.PollDelay;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.InterleavedOutput;
 import java.time.Duration;
@@ -32,28 +32,28 @@ final class WorkerLogs {
      * How far each poll looks back. It is longer than a poll that waits for an unresponsive worker, so that no lines
      * are missed between two polls.
      */
-    private static final String OVERLAP = "30s";
+    private static final String POLL_LOOKBACK = "30s";
 
     /** The maximum lines per device and poll. This fits the master's memory budget even with a hundred workers. */
     private static final int LINES_PER_POLL = 200;
 
     private final Env env;
     private final AionApi api;
-    private final DeviceOption device;
-    private final String query;
+    private final DeviceOption deviceOption;
+    private final String requestPath;
     private final InterleavedOutput output;
     /** The id of the newest line fetched so far, by device name. */
     private final Map<String, String> newestIds = new HashMap<>();
 
     /** The devices whose outage was already reported. An empty name stands for a failure of the whole request. */
-    private final Set<String> unreachable = new HashSet<>();
+    private final Set<String> unreachableDevices = new HashSet<>();
 
-    /** Creates a printer for a request path from {@link StoredLogs#query}. */
-    WorkerLogs(Env env, AionApi api, DeviceOption device, String query, InterleavedOutput output) {
+    /** Creates a printer for a request path from {@link StoredLogs#requestPath}. */
+    WorkerLogs(Env env, AionApi api, DeviceOption deviceOption, String requestPath, InterleavedOutput output) {
         this.env = env;
         this.api = api;
-        this.device = device;
-        this.query = query;
+        this.deviceOption = deviceOption;
+        this.requestPath = requestPath;
         this.output = output;
     }
 
@@ -61,8 +61,8 @@ final class WorkerLogs {
      * Returns the microservice names in the devices' responses to {@code GET /api/services}, or in their last health
      * reports.
      */
-    static Set<String> services(Stream<Json> answers) {
-        return answers.flatMap(answer -> Stream.of(answer.at("body"), answer.at("health", "services")))
+    static Set<String> serviceNames(Stream<Json> responses) {
+        return responses.flatMap(response -> Stream.of(response.at("body"), response.at("health", "services")))
                 .flatMap(services -> services.items().stream())
                 .map(service -> service.text("name"))
                 .collect(Collectors.toSet());
@@ -76,7 +76,7 @@ final class WorkerLogs {
     void printLast(String from, int maxLines) {
         // Fetch at least one line, so that follow() knows where to continue.
         int limit = Math.clamp(maxLines, 1, StoredLogs.PAGE_SIZE);
-        List<Json> lines = newLines(from, limit, maxLines > limit);
+        List<Json> lines = fetchNewLines(from, limit, maxLines > limit);
         if (maxLines > 0) {
             print(lines);
         }
@@ -84,12 +84,12 @@ final class WorkerLogs {
 
     /** Prints new lines until standard output is closed. */
     void follow() {
-        while (!env.out().checkError() && Pause.sleep(Long.MAX_VALUE, POLL_INTERVAL)) {
+        while (!env.out().checkError() && PollDelay.sleep(Long.MAX_VALUE, POLL_INTERVAL)) {
             try {
-                print(newLines(OVERLAP, device.name().isPresent() ? StoredLogs.PAGE_SIZE : LINES_PER_POLL, true));
-                unreachable.remove("");
+                print(fetchNewLines(POLL_LOOKBACK, deviceOption.name().isPresent() ? StoredLogs.PAGE_SIZE : LINES_PER_POLL, true));
+                unreachableDevices.remove("");
             } catch (CommandFailedException e) {
-                if (e.exit() != ExitCode.UNREACHABLE) {
+                if (e.exitCode() != ExitCode.UNREACHABLE) {
                     throw e;
                 }
                 warnOnce("", "aionctl: " + e.getMessage());
@@ -98,27 +98,27 @@ final class WorkerLogs {
     }
 
     /** Returns the lines that are new since the last call, oldest first. Each device lists its lines newest first. */
-    private List<Json> newLines(String from, int limit, boolean warnIfCut) {
+    private List<Json> fetchNewLines(String from, int limit, boolean warnIfTruncated) {
         List<Json> lines = new ArrayList<>();
-        for (Json answer :
-                fetch(query + (from.isEmpty() ? "" : "&from=" + AionApi.escaped(from)) + "&limit=" + limit)) {
-            String name = answer.text("device");
-            if (DeviceAnswers.isMissing(answer)) {
-                warnOnce(name, DeviceAnswers.missingLine(answer));
+        for (Json response :
+                fetch(requestPath + (from.isEmpty() ? "" : "&from=" + AionApi.urlEncode(from)) + "&limit=" + limit)) {
+            String deviceName = response.text("device");
+            if (FleetResponses.isUnanswered(response)) {
+                warnOnce(deviceName, FleetResponses.unansweredWarning(response));
                 continue;
             }
-            unreachable.remove(name);
-            List<Json> fresh = answer.items("body", "lines").stream()
-                    .takeWhile(line -> !line.text("id").equals(newestIds.get(name)))
+            unreachableDevices.remove(deviceName);
+            List<Json> newLines = response.items("body", "lines").stream()
+                    .takeWhile(line -> !line.text("id").equals(newestIds.get(deviceName)))
                     .toList();
-            if (!fresh.isEmpty()) {
-                newestIds.put(name, fresh.getFirst().text("id"));
+            if (!newLines.isEmpty()) {
+                newestIds.put(deviceName, newLines.getFirst().text("id"));
             }
-            if (warnIfCut && fresh.size() == limit) {
-                env.say("aionctl: " + name + " has more than these " + limit + " lines; 'aionctl logs --device " + name
+            if (warnIfTruncated && newLines.size() == limit) {
+                env.printErr("aionctl: " + deviceName + " has more than these " + limit + " lines; 'aionctl logs --device " + deviceName
                         + " --since TIME' shows more");
             }
-            fresh.reversed().forEach(line -> lines.add(line.with("device", Json.of(name))));
+            newLines.reversed().forEach(line -> lines.add(line.with("device", Json.of(deviceName))));
         }
         lines.sort(Comparator.comparing(line -> line.text("at")));
         return lines;
@@ -126,10 +126,10 @@ final class WorkerLogs {
 
     /** Returns one response per device. Wraps the response of a single device in the format of a fleet's responses. */
     private List<Json> fetch(String path) {
-        if (device.name().isPresent()) {
-            Json body = device.target(api).get(path);
+        if (deviceOption.name().isPresent()) {
+            Json body = deviceOption.targetApi(api).get(path);
             return List.of(
-                    new Json.Obj(Map.of("device", Json.of(device.name().get()), "status", Json.of(200), "body", body)));
+                    new Json.Obj(Map.of("device", Json.of(deviceOption.name().get()), "status", Json.of(200), "body", body)));
         }
         return api.get("/api/workers/*" + path).items();
     }
@@ -137,15 +137,15 @@ final class WorkerLogs {
     private void print(List<Json> lines) {
         for (Json line : lines) {
             String instance = line.text("service") + "-" + line.text("number");
-            output.source(line.text("device") + " " + instance + " | ").add(line.text("text") + "\n");
+            output.createSource(line.text("device") + " " + instance + " | ").write(line.text("text") + "\n");
         }
         env.out().flush();
     }
 
     /** Prints a warning once per outage of a device. */
     private void warnOnce(String deviceName, String message) {
-        if (unreachable.add(deviceName)) {
-            env.say(message);
+        if (unreachableDevices.add(deviceName)) {
+            env.printErr(message);
             env.err().flush();
         }
     }

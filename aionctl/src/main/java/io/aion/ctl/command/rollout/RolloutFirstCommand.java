@@ -19,7 +19,7 @@ public final class RolloutFirstCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        api.send("POST", "/api/rollout/first?worker=" + AionApi.escaped(name), "application/json", "");
+        api.send("POST", "/api/rollout/first?worker=" + AionApi.urlEncode(name), "application/json", "");
         env().println(
                         name.isEmpty()
                                 ? "AION chooses the first worker of each roll-out"

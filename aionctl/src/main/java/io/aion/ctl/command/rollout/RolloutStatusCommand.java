@@ -5,7 +5,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
-import io.aion.ctl.command.Pause;
+import io.aion.ctl.command.PollDelay;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.RolloutText;
 import io.aion.ctl.output.Table;
@@ -40,7 +40,7 @@ public final class RolloutStatusCommand extends AionCommand {
         try {
             return api.get("/api/rollout");
         } catch (CommandFailedException e) {
-            if (e.exit() != ExitCode.REFUSED || e.isDenied()) {
+            if (e.exitCode() != ExitCode.REFUSED || e.isDenied()) {
                 throw e;
             }
             return Json.NULL;
@@ -60,20 +60,20 @@ public final class RolloutStatusCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         Json rollout = watch ? follow(api) : fetch(api);
         output.show(env(), rollout, width -> RolloutText.lines(rollout, width));
-        if (isUntried(rollout)) {
-            env().say(
+        if (isWaitingForKanban(rollout)) {
+            env().printErr(
                             "The roll-out continues by itself when kanban arrive. To give all workers the change now: aionctl rollout promote");
             return ExitCode.UNTRIED;
         }
         if (!isRolledBack(rollout)) {
             return ExitCode.OK;
         }
-        RolloutText.advice(rollout).forEach(env()::say);
+        RolloutText.advice(rollout).forEach(env()::printErr);
         return ExitCode.TAKEN_BACK;
     }
 
     /** Returns whether the roll-out is stalled because no kanban has tested the change. */
-    private static boolean isUntried(Json rollout) {
+    private static boolean isWaitingForKanban(Json rollout) {
         return rollout.at("untried").isTrue();
     }
 
@@ -83,22 +83,22 @@ public final class RolloutStatusCommand extends AionCommand {
      */
     private Json follow(AionApi api) {
         Json rollout = fetch(api);
-        String printed = "";
+        String printedStatus = "";
         String status = rollout.text("summary");
-        while (isActive(rollout) && !isUntried(rollout)) {
-            if (!status.equals(printed)) {
-                printed = status;
-                env().say(Table.printable(status));
+        while (isActive(rollout) && !isWaitingForKanban(rollout)) {
+            if (!status.equals(printedStatus)) {
+                printedStatus = status;
+                env().printErr(Table.printable(status));
                 env().err().flush();
             }
-            if (!Pause.sleep(Long.MAX_VALUE, POLL_INTERVAL)) {
+            if (!PollDelay.sleep(Long.MAX_VALUE, POLL_INTERVAL)) {
                 throw new CommandFailedException(ExitCode.INTERRUPTED, "");
             }
             try {
                 rollout = fetch(api);
                 status = rollout.text("summary");
             } catch (CommandFailedException e) {
-                if (e.exit() != ExitCode.UNREACHABLE) {
+                if (e.exitCode() != ExitCode.UNREACHABLE) {
                     throw e;
                 }
                 status = "aionctl: " + e.getMessage();

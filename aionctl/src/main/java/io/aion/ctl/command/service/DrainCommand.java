@@ -4,7 +4,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
-import io.aion.ctl.command.Pause;
+import io.aion.ctl.command.PollDelay;
 import io.aion.ctl.json.Json;
 import java.time.Duration;
 import java.util.HashSet;
@@ -35,39 +35,39 @@ public final class DrainCommand extends AionCommand {
     private String service = "";
 
     @Option(names = "--to", paramLabel = "SERVICE", description = "Service that receives the kanban instead.")
-    private @Nullable String to;
+    private @Nullable String targetService;
 
     @Override
     protected ExitCode run(AionApi api) {
-        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(service)) + "/drain"
-                + (to == null ? "" : "?to=" + AionApi.escaped(CommandAliases.service(to)));
-        Map<String, Integer> moved = new LinkedHashMap<>();
+        String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(service)) + "/drain"
+                + (targetService == null ? "" : "?to=" + AionApi.urlEncode(CommandAliases.serviceName(targetService)));
+        Map<String, Integer> movedCounts = new LinkedHashMap<>();
         Set<String> errors = new LinkedHashSet<>();
-        Set<String> stopped = new HashSet<>();
-        long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
-        boolean more = true;
-        while (more) {
+        Set<String> stoppingInstances = new HashSet<>();
+        long deadlineNanos = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        boolean shouldRetry = true;
+        while (shouldRetry) {
             errors.clear();
-            int movedNow = 0;
-            Json answer = api.send("POST", path);
-            for (Json queue : answer.items("queues")) {
+            int movedThisRound = 0;
+            Json response = api.send("POST", path);
+            for (Json queue : response.items("queues")) {
                 int count = (int) queue.at("moved").number(0);
-                movedNow += count;
-                moved.merge(queue.text("queue") + " to " + queue.text("to"), count, Integer::sum);
+                movedThisRound += count;
+                movedCounts.merge(queue.text("queue") + " to " + queue.text("to"), count, Integer::sum);
                 String error = queue.text("trouble");
                 if (!error.isEmpty()) {
                     errors.add(error);
                 }
             }
-            List<Json> stopping = answer.items("stopping");
-            stopping.stream().map(Json::text).filter(stopped::add).forEach(one -> env().say("ending " + one));
+            List<Json> stoppingNow = response.items("stopping");
+            stoppingNow.stream().map(Json::text).filter(stoppingInstances::add).forEach(instance -> env().printErr("ending " + instance));
             env().err().flush();
             // After an error, retry at once if kanban were moved. Otherwise, if instances had to stop, retry until the
             // deadline: RabbitMQ notices only a moment later that they are gone.
-            more = !errors.isEmpty() && (movedNow > 0 || (!stopped.isEmpty() && Pause.sleep(deadline, POLL_INTERVAL)));
+            shouldRetry = !errors.isEmpty() && (movedThisRound > 0 || (!stoppingInstances.isEmpty() && PollDelay.sleep(deadlineNanos, POLL_INTERVAL)));
         }
-        moved.forEach((route, count) -> env().println(count + " moved from " + route));
-        errors.forEach(env()::say);
+        movedCounts.forEach((route, count) -> env().println(count + " moved from " + route));
+        errors.forEach(env()::printErr);
         return errors.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
     }
 }

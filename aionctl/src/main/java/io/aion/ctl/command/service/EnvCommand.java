@@ -22,34 +22,34 @@ public final class EnvCommand extends AionCommand {
             names = {"-n", "--number"},
             paramLabel = "N",
             description = "Which instance. Default: 1.")
-    private int number = 1;
+    private int instanceNumber = 1;
 
     @Override
     protected ExitCode run(AionApi api) {
-        String path = "/api/services/" + AionApi.escaped(name);
-        Json answer = api.send("POST", path + "/" + number + "/environment");
-        answer.at("variables").fields().forEach((key, value) -> {
+        String path = "/api/services/" + AionApi.urlEncode(name);
+        Json response = api.send("POST", path + "/" + instanceNumber + "/environment");
+        response.at("variables").fields().forEach((key, value) -> {
             // Print only valid variable names, because a shell would run any other line as a command.
             if (key.matches("[A-Za-z_]\\w*")) {
-                env().println(key + "=" + quoted(value.text()));
+                env().println(key + "=" + shellQuote(value.text()));
             } else {
-                env().say("aionctl: set " + key + " yourself: a .env file can't have that name");
+                env().printErr("aionctl: set " + key + " yourself: a .env file can't have that name");
             }
         });
         env().out().flush();
-        answer.items("withheld")
-                .forEach(key -> env().say("aionctl: set " + key.text() + " yourself: it is confidential"));
+        response.items("withheld")
+                .forEach(key -> env().printErr("aionctl: set " + key.text() + " yourself: it is confidential"));
         // Warn if AION also runs this instance, because that process competes for the kanban.
         if (api.get(path).items("instances").stream()
-                .anyMatch(one -> one.at("number").number(0) == number
-                        && !one.text("state").equals("no-command"))) {
-            env().say(
+                .anyMatch(instance -> instance.at("number").number(0) == instanceNumber
+                        && !instance.text("state").equals("no-command"))) {
+            env().printErr(
                             "aionctl: AION's own instance gets the kanban first; to stop it, remove its 'command' from services.yml");
         }
         return ExitCode.OK;
     }
 
-    private static String quoted(String value) {
+    private static String shellQuote(String value) {
         return value.matches("[\\w@%+=:,./-]*") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 }

@@ -3,7 +3,7 @@ package io.aion.ctl.command.service;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.CommandAliases;
-import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -30,27 +30,27 @@ public final class ExplainCommand extends ShowCommand {
     private String name = "";
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     /** The latest responses of a master and its workers. Empty if only one device was queried. */
-    private DeviceAnswers devices = DeviceAnswers.NONE;
+    private FleetResponses fleetResponses = FleetResponses.NONE;
 
     @Override
     protected Json fetch(AionApi api) {
-        Json answer = instances(api);
+        Json response = fetchExplanations(api);
         try {
             // Select the health alerts (troubles) about this microservice, and the device-wide ones, which may be the
             // cause. A device-wide alert names no worker, and has either no subject or the code "unknown".
-            List<Json> troubles = device.target(api).get("/api/health").items("troubles").stream()
-                    .filter(one -> one.at("subject").equals(answer.at("name"))
-                            || (one.text("worker").isEmpty()
-                                    && (one.text("subject").isEmpty()
-                                            || one.text("code").equals("unknown"))))
+            List<Json> alerts = deviceOption.targetApi(api).get("/api/health").items("troubles").stream()
+                    .filter(alert -> alert.at("subject").equals(response.at("name"))
+                            || (alert.text("worker").isEmpty()
+                                    && (alert.text("subject").isEmpty()
+                                            || alert.text("code").equals("unknown"))))
                     .toList();
-            return answer.with("troubles", new Json.Arr(troubles));
+            return response.with("troubles", new Json.Arr(alerts));
         } catch (CommandFailedException e) {
             // Continue without the health alerts: this command is needed most when part of AION is down.
-            return answer;
+            return response;
         }
     }
 
@@ -58,56 +58,56 @@ public final class ExplainCommand extends ShowCommand {
      * Fetches the explanation for each instance. In a fleet, merges all devices, and lists the instances with a problem
      * first.
      */
-    private Json instances(AionApi api) {
-        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name)) + "/explain";
-        devices = device.askAll(api, path);
-        if (devices.isEmpty()) {
-            Json answer = device.target(api).get(path);
-            return withUnreported(
-                    device.target(api), InstanceCycles.fetch(device.target(api)).addTo(answer));
+    private Json fetchExplanations(AionApi api) {
+        String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(name)) + "/explain";
+        fleetResponses = deviceOption.queryFleet(api, path);
+        if (fleetResponses.isEmpty()) {
+            Json response = deviceOption.targetApi(api).get(path);
+            return withUnreportedInstances(
+                    deviceOption.targetApi(api), InstanceCycles.fetch(deviceOption.targetApi(api)).addTo(response));
         }
-        Json first = devices.found().findFirst().orElseThrow(devices::notFound);
-        DeviceAnswers cycles = DeviceAnswers.ask(api, "/api/board/cycles");
-        List<Json> instances = devices.found()
-                .flatMap(answer ->
-                        InstanceCycles.of(cycles, answer.at("device"))
-                                .addTo(answer.at("body"))
+        Json firstResponse = fleetResponses.successful().findFirst().orElseThrow(fleetResponses::notFoundFailure);
+        FleetResponses cycles = FleetResponses.query(api, "/api/board/cycles");
+        List<Json> instances = fleetResponses.successful()
+                .flatMap(response ->
+                        InstanceCycles.of(cycles, response.at("device"))
+                                .addTo(response.at("body"))
                                 .items("instances")
                                 .stream()
-                                .map(instance -> instance.with("device", answer.at("device"))))
+                                .map(instance -> instance.with("device", response.at("device"))))
                 .sorted(Comparator.comparing(
                         instance -> instance.items("causes").isEmpty()))
                 .toList();
-        return first.at("body").with("instances", new Json.Arr(instances));
+        return firstResponse.at("body").with("instances", new Json.Arr(instances));
     }
 
     /**
      * Adds, as the field {@code board}, the live status of the instances that consume kanban but report none as
      * handled.
      */
-    private static Json withUnreported(AionApi api, Json answer) {
-        List<Json> lines = api.getOrNull("/api/board/glance").items("services").stream()
-                .filter(line -> line.at("service").equals(answer.at("name"))
-                        && line.at("unreported").number(0) > 0)
+    private static Json withUnreportedInstances(AionApi api, Json response) {
+        List<Json> rows = api.getOrNull("/api/board/glance").items("services").stream()
+                .filter(row -> row.at("service").equals(response.at("name"))
+                        && row.at("unreported").number(0) > 0)
                 .toList();
-        return lines.isEmpty() ? answer : answer.with("board", new Json.Arr(lines));
+        return rows.isEmpty() ? response : response.with("board", new Json.Arr(rows));
     }
 
     @Override
     public String warning(AionApi api) {
-        return devices.warning();
+        return fleetResponses.warning();
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         List<String> lines = new ArrayList<>();
-        if (answer.items("instances").isEmpty()) {
-            lines.add(Table.printable(answer.text("name")) + ": AION has no answer yet; try again in a moment");
+        if (response.items("instances").isEmpty()) {
+            lines.add(Table.printable(response.text("name")) + ": AION has no answer yet; try again in a moment");
         }
-        for (Json instance : answer.items("instances")) {
+        for (Json instance : response.items("instances")) {
             List<Json> causes = instance.items("causes");
-            String where = devices.isEmpty() ? "" : " on " + instance.text("device");
-            lines.add(Table.printable(id(answer.text("name"), instance) + where) + "  "
+            String deviceSuffix = fleetResponses.isEmpty() ? "" : " on " + instance.text("device");
+            lines.add(Table.printable(instanceName(response.text("name"), instance) + deviceSuffix) + "  "
                     + instance.text("state")
                     + (causes.isEmpty()
                             ? ""
@@ -117,25 +117,25 @@ public final class ExplainCommand extends ShowCommand {
             }
             for (Json cause : causes) {
                 lines.add("  " + Table.printable(cause.text("what")));
-                lines.add("  To do" + Table.printable(where) + ": " + Table.printable(cause.text("todo")));
+                lines.add("  To do" + Table.printable(deviceSuffix) + ": " + Table.printable(cause.text("todo")));
             }
             CycleText.details(instance.at("cycle")).forEach(line -> lines.add("  " + line));
-            answer.items("board").stream()
-                    .filter(line -> line.at("number").equals(instance.at("number")))
-                    .flatMap(line -> UnreportedText.lines(line).stream())
+            response.items("board").stream()
+                    .filter(row -> row.at("number").equals(instance.at("number")))
+                    .flatMap(row -> UnreportedText.lines(row).stream())
                     .forEach(line -> lines.add("  " + line));
         }
-        for (Json trouble : answer.items("troubles")) {
-            List<String> alertLines = HealthText.lines(trouble);
+        for (Json alert : response.items("troubles")) {
+            List<String> alertLines = HealthText.alertLines(alert);
             // An alert with a cause is about an instance. Its cause and fix were printed above, so print only its
             // headline.
-            lines.addAll(trouble.text("cause").isEmpty() ? alertLines : alertLines.subList(0, 1));
+            lines.addAll(alert.text("cause").isEmpty() ? alertLines : alertLines.subList(0, 1));
         }
         return lines;
     }
 
     /** Formats an instance's name as {@code reader-001}, or as {@code reader-001.2} for its second concurrent copy. */
-    static String id(String name, Json instance) {
+    static String instanceName(String name, Json instance) {
         int copy = (int) instance.at("copy").number(1);
         return String.format(Locale.ROOT, "%s-%03d", name, (int)
                         instance.at("number").number(1))

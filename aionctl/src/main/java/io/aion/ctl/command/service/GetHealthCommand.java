@@ -19,32 +19,32 @@ import picocli.CommandLine.Mixin;
 public final class GetHealthCommand extends ShowCommand {
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected Json fetch(AionApi api) {
-        return device.target(api).get("/api/health");
+        return deviceOption.targetApi(api).get("/api/health");
     }
 
     /** Formats plain lines instead of a table, because a table would truncate the suggested fix. */
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         List<String> lines = new ArrayList<>();
-        answer.items("troubles").forEach(trouble -> lines.addAll(HealthText.lines(trouble)));
+        response.items("troubles").forEach(alert -> lines.addAll(HealthText.alertLines(alert)));
         if (lines.isEmpty()) {
             lines.add("no trouble");
         }
-        lines.add("disk writes: " + writes(answer.at("writes")));
+        lines.add("disk writes: " + formatDiskWrites(response.at("writes")));
         return lines.stream().map(Table::printable).toList();
     }
 
     @Override
-    public String note(Json answer) {
+    public String note(Json response) {
         // The reason why a notification or the heartbeat can't be sent, or an empty string.
-        return answer.text("callFailure");
+        return response.text("callFailure");
     }
 
-    private static String writes(Json writes) {
+    private static String formatDiskWrites(Json writes) {
         if (writes.isNull()) {
             return "not known, because Linux names no disk for AION_HOME";
         }

@@ -16,19 +16,19 @@ import picocli.CommandLine.Mixin;
 public final class GetOwnPodsCommand extends ShowCommand {
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected Json fetch(AionApi api) {
-        return device.target(api).get("/api/pods");
+        return deviceOption.targetApi(api).get("/api/pods");
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         // In a header, "!" keeps the column from being truncated.
         Table table = new Table("SERVICE", "HEALTH!", "POD!", "NODE", "VERSION", "COMMIT");
-        for (Json pod : answer.items()) {
-            table.row(
+        for (Json pod : response.items()) {
+            table.addRow(
                     pod.text("service"),
                     pod.text("health") + (pod.at("standby").isTrue() ? ", standby" : ""),
                     pod.text("pod"),

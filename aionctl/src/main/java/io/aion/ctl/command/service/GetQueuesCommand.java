@@ -1,7 +1,7 @@
 package io.aion.ctl.command.service;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.NamedEntries;
+import io.aion.ctl.command.NameFilter;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
@@ -17,42 +17,42 @@ import picocli.CommandLine.Mixin;
 public final class GetQueuesCommand extends ShowCommand {
 
     @Mixin
-    private final NamedEntries named = new NamedEntries();
+    private final NameFilter nameFilter = new NameFilter();
 
     @Override
     protected Json fetch(AionApi api) {
-        return named.filter(api.get("/api/queues"), "queue", "get queues");
+        return nameFilter.filter(api.get("/api/queues"), "queue", "get queues");
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column.
         Table table = new Table("HOST", "QUEUE", "WRITERS", "READERS", "WAITING>", "CONS>", "IN/S>", "OUT/S>", "STATE");
-        for (Json queue : answer.items()) {
-            table.row(
+        for (Json queue : response.items()) {
+            table.addRow(
                     queue.text("virtualHost"),
                     queue.text("queue"),
-                    names(queue.at("writers")),
-                    names(queue.at("readers")),
+                    joinNames(queue.at("writers")),
+                    joinNames(queue.at("readers")),
                     queue.text("messages"),
                     queue.text("consumers"),
-                    rate(queue.text("publishRate")),
-                    rate(queue.text("deliverRate")),
-                    state(queue));
+                    formatRate(queue.text("publishRate")),
+                    formatRate(queue.text("deliverRate")),
+                    formatState(queue));
         }
         return table.linesOr("none: no microservice names a queue in its env", width);
     }
 
-    private static String state(Json queue) {
+    private static String formatState(Json queue) {
         String reason = queue.text("reason");
         return queue.text("state") + (reason.isEmpty() ? "" : ": " + reason);
     }
 
-    private static String names(Json names) {
+    private static String joinNames(Json names) {
         return String.join(",", names.texts());
     }
 
-    private static String rate(String rate) {
+    private static String formatRate(String rate) {
         return rate.isEmpty() ? "" : String.format(Locale.ROOT, "%.1f", Double.parseDouble(rate));
     }
 }

@@ -1,13 +1,13 @@
 package io.aion.ctl.command.service;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.NamedEntries;
+import io.aion.ctl.command.NameFilter;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.command.file.FileFaultsNote;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
@@ -27,29 +27,29 @@ import picocli.CommandLine.Mixin;
 public final class GetServicesCommand extends ShowCommand {
 
     @Mixin
-    private final NamedEntries named = new NamedEntries();
+    private final NameFilter nameFilter = new NameFilter();
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     /** The latest responses of a master and its workers. Empty if only one device was queried. */
-    private DeviceAnswers devices = DeviceAnswers.NONE;
+    private FleetResponses fleetResponses = FleetResponses.NONE;
 
     @Override
     protected Json fetch(AionApi api) {
-        devices = device.askAll(api, "/api/services");
-        if (!devices.isEmpty()) {
-            DeviceAnswers cycles = DeviceAnswers.ask(api, "/api/board/cycles");
-            return named.filter(
-                    new Json.Arr(devices.all().stream()
-                            .flatMap(answer -> services(answer, InstanceCycles.of(cycles, answer.at("device"))))
+        fleetResponses = deviceOption.queryFleet(api, "/api/services");
+        if (!fleetResponses.isEmpty()) {
+            FleetResponses cycles = FleetResponses.query(api, "/api/board/cycles");
+            return nameFilter.filter(
+                    new Json.Arr(fleetResponses.responses().stream()
+                            .flatMap(response -> servicesOf(response, InstanceCycles.of(cycles, response.at("device"))))
                             .toList()),
                     "name",
                     "get services");
         }
-        Json services = device.target(api).get("/api/services");
-        InstanceCycles cycles = InstanceCycles.fetch(device.target(api));
-        return named.filter(
+        Json services = deviceOption.targetApi(api).get("/api/services");
+        InstanceCycles cycles = InstanceCycles.fetch(deviceOption.targetApi(api));
+        return nameFilter.filter(
                 new Json.Arr(services.items().stream().map(cycles::addTo).toList()), "name", "get services");
     }
 
@@ -57,15 +57,15 @@ public final class GetServicesCommand extends ShowCommand {
      * Returns one device's microservices. The device's entry has either a {@code body} or, if the device did not
      * respond, its last {@code health} report.
      */
-    private static Stream<Json> services(Json answer, InstanceCycles cycles) {
+    private static Stream<Json> servicesOf(Json response, InstanceCycles cycles) {
         return Stream.concat(
-                        answer.items("body").stream().map(cycles::addTo),
-                        answer.items("health", "services").stream().map(GetServicesCommand::lastKnown))
-                .map(service -> service.with("device", answer.at("device")).with("ageMs", answer.at("ageMs")));
+                        response.items("body").stream().map(cycles::addTo),
+                        response.items("health", "services").stream().map(GetServicesCommand::fromHealthReport))
+                .map(service -> service.with("device", response.at("device")).with("ageMs", response.at("ageMs")));
     }
 
     /** Describes a microservice of an unreachable device as one instance, with its last known state as the reason. */
-    private static Json lastKnown(Json service) {
+    private static Json fromHealthReport(Json service) {
         String reason = service.text("reason");
         Json instance = Json.NULL
                 .with("state", Json.of("unknown"))
@@ -76,12 +76,12 @@ public final class GetServicesCommand extends ShowCommand {
 
     @Override
     public String warning(AionApi api) {
-        return devices.warning(FileFaultsNote.fetch(device.target(api)));
+        return fleetResponses.warning(FileFaultsNote.fetch(deviceOption.targetApi(api)));
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
-        boolean cycles = answer.items().stream()
+    protected List<String> formatLines(Json response, int width) {
+        boolean hasCycles = response.items().stream()
                 .flatMap(service -> service.items("instances").stream())
                 .anyMatch(instance -> !instance.at("cycle").isNull());
         // In a header, ">" right-aligns the column.
@@ -97,26 +97,26 @@ public final class GetServicesCommand extends ShowCommand {
                 "WAITING>",
                 "ON TIME>",
                 "REASON");
-        for (Json service : answer.items()) {
+        for (Json service : response.items()) {
             for (Json instance : service.items("instances")) {
                 Json cycle = instance.at("cycle");
                 String reason = instance.text("reason");
-                table.row(
+                table.addRow(
                         service.text("device"),
-                        HealthText.age(service),
+                        HealthText.reportAge(service),
                         service.text("name"),
                         instanceNumber(instance),
                         instance.text("mode"),
                         instance.text("state"),
-                        Ages.since(instance.text("since"), env().clock().instant()),
+                        TimeText.age(instance.text("since"), env().clock().instant()),
                         instance.text("restarts"),
                         instance.text("waiting"),
                         CycleText.onTimePercent(cycle),
-                        reason.isEmpty() && !cycle.isNull() ? CycleText.verdict(cycle) : reason);
+                        reason.isEmpty() && !cycle.isNull() ? CycleText.goalStatus(cycle) : reason);
             }
         }
-        return table.keepIf(!devices.isEmpty(), "DEVICE", "AGE>")
-                .keepIf(cycles, "ON TIME>")
+        return table.keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE", "AGE>")
+                .keepColumnsIf(hasCycles, "ON TIME>")
                 .lines(width);
     }
 

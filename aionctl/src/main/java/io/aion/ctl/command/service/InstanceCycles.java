@@ -1,7 +1,7 @@
 package io.aion.ctl.command.service;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.json.Json;
 import java.util.List;
 
@@ -12,10 +12,10 @@ import java.util.List;
  */
 final class InstanceCycles {
 
-    private final List<Json> cycles;
+    private final List<Json> statistics;
 
-    private InstanceCycles(List<Json> cycles) {
-        this.cycles = cycles;
+    private InstanceCycles(List<Json> statistics) {
+        this.statistics = statistics;
     }
 
     /** Fetches the statistics. Ignores a failure, so that the instances' states are still shown. */
@@ -24,23 +24,23 @@ final class InstanceCycles {
     }
 
     /** Selects one device's statistics from the fleet's responses to {@code GET /api/board/cycles}. */
-    static InstanceCycles of(DeviceAnswers cycles, Json device) {
-        return new InstanceCycles(cycles.found()
-                .filter(answer -> answer.at("device").equals(device))
-                .flatMap(answer -> answer.items("body").stream())
+    static InstanceCycles of(FleetResponses responses, Json device) {
+        return new InstanceCycles(responses.successful()
+                .filter(response -> response.at("device").equals(device))
+                .flatMap(response -> response.items("body").stream())
                 .toList());
     }
 
     /** Returns a copy of the description in which each instance with statistics has the field {@code cycle}. */
     Json addTo(Json service) {
-        List<Json> matching = cycles.stream()
+        List<Json> serviceStatistics = statistics.stream()
                 .filter(cycle -> cycle.at("service").equals(service.at("name")))
                 .toList();
-        if (matching.isEmpty()) {
+        if (serviceStatistics.isEmpty()) {
             return service;
         }
         List<Json> instances = service.items("instances").stream()
-                .map(instance -> matching.stream()
+                .map(instance -> serviceStatistics.stream()
                         .filter(cycle -> cycle.at("number").equals(instance.at("number")))
                         .findFirst()
                         .map(cycle -> instance.with("cycle", cycle))

@@ -5,7 +5,7 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.Pause;
+import io.aion.ctl.command.PollDelay;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import java.time.Duration;
@@ -37,33 +37,33 @@ public final class RestartCommand extends AionCommand {
             names = {"-n", "--number"},
             paramLabel = "N",
             description = "Only this instance. Default: all.")
-    private @Nullable Integer number;
+    private @Nullable Integer instanceNumber;
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected ExitCode run(AionApi master) {
-        AionApi api = device.target(master);
-        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name));
-        Json service = api.send("POST", path + "/restart" + (number == null ? "" : "?number=" + number));
-        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
-        while (instances(service).anyMatch(RestartCommand::isRestarting) && Pause.sleep(deadline, POLL_INTERVAL)) {
+        AionApi api = deviceOption.targetApi(master);
+        String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(name));
+        Json service = api.send("POST", path + "/restart" + (instanceNumber == null ? "" : "?number=" + instanceNumber));
+        long deadlineNanos = System.nanoTime() + MAX_WAIT.toNanos();
+        while (selectedInstances(service).anyMatch(RestartCommand::isRestarting) && PollDelay.sleep(deadlineNanos, POLL_INTERVAL)) {
             service = api.get(path);
         }
-        for (Json instance : instances(service).toList()) {
+        for (Json instance : selectedInstances(service).toList()) {
             String reason = instance.text("reason");
-            env().println(Table.printable(ExplainCommand.id(service.text("name"), instance) + "  "
+            env().println(Table.printable(ExplainCommand.instanceName(service.text("name"), instance) + "  "
                     + instance.text("state") + (reason.isEmpty() ? "" : "  " + reason)));
         }
-        return instances(service).anyMatch(one -> isRestarting(one) || FAILED_STATES.contains(one.text("state")))
+        return selectedInstances(service).anyMatch(instance -> isRestarting(instance) || FAILED_STATES.contains(instance.text("state")))
                 ? ExitCode.REFUSED
                 : ExitCode.OK;
     }
 
-    private Stream<Json> instances(Json service) {
+    private Stream<Json> selectedInstances(Json service) {
         return service.items("instances").stream()
-                .filter(one -> number == null || one.at("number").number(0) == number);
+                .filter(instance -> instanceNumber == null || instance.at("number").number(0) == instanceNumber);
     }
 
     /** Returns whether the old process is still stopping, or the new one is still starting. */

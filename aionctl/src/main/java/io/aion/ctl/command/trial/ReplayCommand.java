@@ -6,14 +6,14 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.output.Table;
-import io.aion.ctl.trial.compare.Report;
+import io.aion.ctl.trial.compare.FindingsCollector;
 import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.ctl.trial.engine.Pipeline;
 import io.aion.ctl.trial.engine.ReplayRoute;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.ctl.trial.programs.Playback;
-import io.aion.ctl.trial.programs.Programs;
-import io.aion.ctl.trial.recording.LogSpan;
+import io.aion.ctl.trial.programs.ProgramManager;
+import io.aion.ctl.trial.recording.LogRangeReader;
 import io.aion.ctl.trial.recording.Recording;
 import io.aion.ctl.trial.recording.SpanStart;
 import io.aion.kanban.Kanban;
@@ -53,71 +53,71 @@ public final class ReplayCommand extends AionCommand {
     private Set<String> targets = new LinkedHashSet<>();
 
     @Mixin
-    private final SpanOptions span = new SpanOptions();
+    private final TimeRangeOptions timeRange = new TimeRangeOptions();
 
     @Option(
             names = {"-y", "--yes"},
             description = "Skips the confirmation.")
-    private boolean yes;
+    private boolean skipConfirmation;
 
     @Mixin
-    private final WaitOption wait = new WaitOption();
+    private final WaitOption waitOption = new WaitOption();
 
     @Override
     protected ExitCode run(AionApi api) {
-        String text = Trials.textInEffect(api);
+        String yamlText = TrialSupport.fetchCurrentFile(api);
         // Alarm limits are in AION's services folder, which the response to this request names.
-        Wiring wiring = Trials.parseCurrent(text, Optional.empty())
-                .withLimits(() -> Path.of(api.send("POST", "/api/file/wanted", "application/yaml", text)
+        Wiring wiring = TrialSupport.parseCurrent(yamlText, Optional.empty())
+                .withLimits(() -> Path.of(api.send("POST", "/api/file/wanted", "application/yaml", yamlText)
                         .text("folder")));
-        Trials.requireKnown(targets, wiring);
+        TrialSupport.requireKnown(targets, wiring);
         ReplayRoute route = ReplayRoute.to(targets, wiring);
         // The intermediate microservices, which aionctl runs itself.
-        Set<String> runs = Set.copyOf(route.runs());
-        Instant from = span.from(env());
-        Instant to = span.endInLog(env(), api);
+        Set<String> servicesToRun = Set.copyOf(route.intermediates());
+        Instant from = timeRange.from(env());
+        Instant to = timeRange.endInLog(env(), api);
         // The lookback is the time that the rules' windows cover. Start two lookbacks early: the first window must be
         // complete, and a counter needs the value before that window.
         Duration lookback = targets.stream()
-                .map(name -> wiring.lookback(name, runs))
+                .map(name -> wiring.lookback(name, servicesToRun))
                 .max(Duration::compareTo)
                 .orElseThrow();
-        SpanStart start = Trials.start(
-                env(), api, wiring, runs, from, lookback.multipliedBy(2).plusSeconds(1));
-        if (!start.known()) {
-            route.requireNoKeptFields(wiring);
+        SpanStart start = TrialSupport.findStart(
+                env(), api, wiring, servicesToRun, from, lookback.multipliedBy(2).plusSeconds(1));
+        if (!start.isStateKnown()) {
+            route.requireNoRememberedFields(wiring);
         }
         confirm(route, wiring, from);
-        Recording recording = new LogSpan(api, "", start.readFrom(), to);
+        Recording recording = new LogRangeReader(api, "", start.readFrom(), to);
         // This request changes nothing. Its response names AION's services folder, which holds the programs.
-        Path folder = Path.of(
-                api.send("POST", "/api/file/diff", "application/yaml", text).text("servicesDir", "folder"));
-        try (Programs programs = wait.programs(env(), wiring, folder.toAbsolutePath())) {
-            TargetForwarder forwarder = new TargetForwarder(api, wiring, runs, programs, from, start.known());
-            Pipeline pipeline = new Pipeline(wiring, runs, start.state(), programs::stage, forwarder);
-            Playback playback = new Playback(wiring, runs, programs);
+        Path servicesDir = Path.of(
+                api.send("POST", "/api/file/diff", "application/yaml", yamlText).text("servicesDir", "folder"));
+        try (ProgramManager programs = waitOption.createPrograms(env(), wiring, servicesDir.toAbsolutePath())) {
+            TargetForwarder forwarder = new TargetForwarder(api, wiring, servicesToRun, programs, from, start.isStateKnown());
+            Pipeline pipeline = new Pipeline(wiring, servicesToRun, start.state(), programs::createStage, forwarder);
+            Playback playback = new Playback(wiring, servicesToRun, programs);
             try (ProgressBar bar = new ProgressBar(env(), recording, false)) {
                 pipeline.finish(playback.play(recording, from, pipeline, kanban -> {
-                    forwarder.firstTime = forwarder.firstTime == null ? kanban.time() : forwarder.firstTime;
-                    bar.show(playback.delivered());
+                    forwarder.firstKanbanTime = forwarder.firstKanbanTime == null ? kanban.eventTime() : forwarder.firstKanbanTime;
+                    bar.show(playback.deliveredCount());
                 }));
             } finally {
-                forwarder.printCounts(playback.skipped());
+                forwarder.printCounts(playback.skippedCount());
             }
-            span.warnOfLateStart(env(), Optional.ofNullable(forwarder.firstTime).orElseThrow(SpanOptions::noKanban));
+            timeRange.warnOfLateStart(env(), Optional.ofNullable(forwarder.firstKanbanTime).orElseThrow(TimeRangeOptions::noKanbanFailure));
         }
         return ExitCode.OK;
     }
 
     private void confirm(ReplayRoute route, Wiring wiring, Instant from) {
         String names = String.join(", ", targets);
-        env().say("The kanban of " + String.join(", ", route.sources()) + " since " + from + " go"
-                + (route.runs().isEmpty() ? "" : " through " + String.join(", ", route.runs())) + " to " + names
+        env().printErr("The kanban of " + String.join(", ", route.sources()) + " since " + from + " go"
+                + (route.intermediates().isEmpty() ? "" : " through " + String.join(", ", route.intermediates())) + " to " + names
                 + ", which handles them for real. They reach nothing else.");
-        targets.forEach(name -> env().say(ReplayRoute.effectOn(
-                wiring.file().microservice(name).orElseThrow(), span.to(env()).equals(Instant.MAX))));
-        Trials.warnOfPrograms(env(), wiring, new LinkedHashSet<>(route.runs()));
-        if (!yes && !(env().inIsTerminal() && StandardInput.confirms(env(), "Send them to " + names + "?"))) {
+        targets.forEach(name -> env().printErr(ReplayRoute.warningFor(
+                wiring.file().microservice(name).orElseThrow(), timeRange.to(env()).equals(Instant.MAX))));
+        TrialSupport.warnOfPrograms(env(), wiring, new LinkedHashSet<>(route.intermediates()));
+        if (!skipConfirmation && !(env().inIsTerminal() && StandardInput.confirm(env(), "Send them to " + names + "?"))) {
             throw CommandFailedException.refused(
                     "nothing was sent" + (env().inIsTerminal() ? "" : "; in a script, add --yes"));
         }
@@ -127,48 +127,48 @@ public final class ReplayCommand extends AionCommand {
     private final class TargetForwarder implements Pipeline.Observer {
         private final AionApi api;
         private final Wiring wiring;
-        private final Set<String> runs;
-        private final Programs programs;
+        private final Set<String> servicesToRun;
+        private final ProgramManager programs;
         private final Instant from;
         /** Whether the rules start from their saved state, so that their first windows are complete. */
         private final boolean hasState;
 
         private final Map<String, Duration> lookbacks = new LinkedHashMap<>();
-        private final Map<String, Long> counts = new LinkedHashMap<>();
+        private final Map<String, Long> outcomeCounts = new LinkedHashMap<>();
         /** The time of the first kanban read from the log, or null until then. */
-        private @Nullable Instant firstTime;
+        private @Nullable Instant firstKanbanTime;
 
         TargetForwarder(
-                AionApi api, Wiring wiring, Set<String> runs, Programs programs, Instant from, boolean hasState) {
+                AionApi api, Wiring wiring, Set<String> servicesToRun, ProgramManager programs, Instant from, boolean hasState) {
             this.hasState = hasState;
             this.api = api;
             this.wiring = wiring;
-            this.runs = runs;
+            this.servicesToRun = servicesToRun;
             this.programs = programs;
             this.from = from;
             // Report a count, even of 0, for each target that has a sender other than the targets.
             targets.stream()
                     .filter(name -> !targets.containsAll(wiring.senders(name)))
-                    .forEach(name -> counts.put("sent to " + name, 0L));
+                    .forEach(name -> outcomeCounts.put("sent to " + name, 0L));
         }
 
         @Override
-        public void received(Instance receiver, OutputKanban kanban) {
+        public void onReceived(Instance receiver, OutputKanban kanban) {
             // Skip kanban between two targets, because the live sender will produce them again.
-            boolean fromTarget = targets.contains(kanban.sender().service());
+            boolean isFromTarget = targets.contains(kanban.sender().service());
             if (!targets.contains(receiver.service())
-                    || fromTarget
-                    || kanban.time().isBefore(from)) {
+                    || isFromTarget
+                    || kanban.eventTime().isBefore(from)) {
                 return;
             }
             Duration lookback =
-                    lookbacks.computeIfAbsent(kanban.sender().service(), name -> wiring.lookback(name, runs));
-            if (!hasState && firstTime != null && kanban.time().isBefore(firstTime.plus(lookback))) {
+                    lookbacks.computeIfAbsent(kanban.sender().service(), name -> wiring.lookback(name, servicesToRun));
+            if (!hasState && firstKanbanTime != null && kanban.eventTime().isBefore(firstKanbanTime.plus(lookback))) {
                 // The result of an incomplete window must not overwrite a correct result, such as a database row.
                 count("not sent, because the log lacks the time before them");
             } else if (programs.forLivePipeline(kanban.kanban()).orElse(null) instanceof Kanban content) {
-                String path = "/api/services/" + AionApi.escaped(receiver.service()) + "/" + receiver.number()
-                        + "/kanban?replayOf=" + AionApi.escaped(kanban.flow());
+                String path = "/api/services/" + AionApi.urlEncode(receiver.service()) + "/" + receiver.number()
+                        + "/kanban?replayOf=" + AionApi.urlEncode(kanban.flow());
                 String body = new String(KanbanCodec.toJson(content), StandardCharsets.UTF_8);
                 api.send("POST", path, "application/json", body);
                 count("sent to " + receiver.service());
@@ -179,21 +179,21 @@ public final class ReplayCommand extends AionCommand {
 
         /** Counts a kanban that a microservice has dead-lettered. */
         @Override
-        public void parked(String service, OutputKanban kanban, String reason) {
+        public void onParked(String service, OutputKanban kanban, String reason) {
             // Stop distinguishing reasons at 20 lines, to keep the summary short.
-            count("given up by " + service + (counts.size() < 20 ? ": " + reason : ""));
+            count("given up by " + service + (outcomeCounts.size() < 20 ? ": " + reason : ""));
         }
 
-        void printCounts(long leftOut) {
-            if (leftOut > 0) {
-                counts.put("left out, because their files or payloads are gone", leftOut);
+        void printCounts(long skippedCount) {
+            if (skippedCount > 0) {
+                outcomeCounts.put("left out, because their files or payloads are gone", skippedCount);
             }
-            counts.forEach(
-                    (outcome, count) -> env().println(Report.number(count) + " kanban " + Table.printable(outcome)));
+            outcomeCounts.forEach(
+                    (outcome, count) -> env().println(FindingsCollector.formatCount(count) + " kanban " + Table.printable(outcome)));
         }
 
         private void count(String outcome) {
-            counts.merge(outcome, 1L, Long::sum);
+            outcomeCounts.merge(outcome, 1L, Long::sum);
         }
     }
 }

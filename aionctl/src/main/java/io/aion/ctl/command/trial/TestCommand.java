@@ -5,7 +5,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.command.InputFile;
 import io.aion.ctl.command.RootCommand;
 import io.aion.ctl.command.Subcommand;
-import io.aion.ctl.command.file.LocalFile;
+import io.aion.ctl.command.file.LocalServicesFile;
 import io.aion.ctl.command.file.ServicesFileParameter;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.cases.JunitReport;
@@ -13,9 +13,9 @@ import io.aion.ctl.trial.cases.JunitReport.Result;
 import io.aion.ctl.trial.cases.TestCase;
 import io.aion.ctl.trial.cases.TestFile;
 import io.aion.ctl.trial.cases.TestRun;
-import io.aion.ctl.trial.cases.Verdict;
+import io.aion.ctl.trial.cases.TestEvaluator;
 import io.aion.ctl.trial.engine.Wiring;
-import io.aion.ctl.trial.programs.Programs;
+import io.aion.ctl.trial.programs.ProgramManager;
 import io.aion.services.Faults;
 import io.aion.services.split.SplitFile;
 import java.io.IOException;
@@ -39,66 +39,66 @@ import picocli.CommandLine.Option;
 public final class TestCommand extends Subcommand {
 
     @Mixin
-    private final ServicesFileParameter parameter = new ServicesFileParameter();
+    private final ServicesFileParameter fileParameter = new ServicesFileParameter();
 
     @Option(
             names = "--junit",
             paramLabel = "FILE",
             description = "Also writes the results into this file, as JUnit XML.")
-    private @Nullable Path junit;
+    private @Nullable Path junitFile;
 
     @Mixin
-    private final WaitOption wait = new WaitOption();
+    private final WaitOption waitOption = new WaitOption();
 
     @Override
     public Integer call() {
-        LocalFile file = parameter.read(env());
-        SplitFile split = file.read().split();
-        Wiring wiring = new Wiring(split.overview(), split.workers().keySet()).withLimits(file::folder);
-        String name = TestFile.pathFor(file.path()).toString();
-        Faults faults = new Faults(name);
-        byte[] content = InputFile.read(env(), name, ExitCode.WRONG_FILE).getBytes(StandardCharsets.UTF_8);
+        LocalServicesFile file = fileParameter.read(env());
+        SplitFile splitFile = file.parsed().split();
+        Wiring wiring = new Wiring(splitFile.overview(), splitFile.workers().keySet()).withLimits(file::folder);
+        String testFileName = TestFile.pathFor(file.path()).toString();
+        Faults faults = new Faults(testFileName);
+        byte[] content = InputFile.read(env(), testFileName, ExitCode.WRONG_FILE).getBytes(StandardCharsets.UTF_8);
         List<TestCase> tests = TestFile.read(content, file.folder(), wiring, faults);
-        LocalFile.reportFaults(env(), name, faults.inOrder());
+        LocalServicesFile.reportFaults(env(), testFileName, faults.inOrder());
         List<Result> results = new ArrayList<>();
-        try (Programs programs = wait.programs(env(), wiring, file.folder())) {
+        try (ProgramManager programs = waitOption.createPrograms(env(), wiring, file.folder())) {
             for (TestCase test : tests) {
                 results.add(run(test, wiring, programs));
-                show(results.getLast(), name);
+                printResult(results.getLast(), testFileName);
             }
         }
-        long failed =
+        long failedCount =
                 results.stream().filter(result -> !result.failures().isEmpty()).count();
-        env().println(results.size() - failed + " passed, " + failed + " failed");
-        if (junit != null) {
+        env().println(results.size() - failedCount + " passed, " + failedCount + " failed");
+        if (junitFile != null) {
             try {
-                Files.writeString(junit, JunitReport.xml(name, results));
+                Files.writeString(junitFile, JunitReport.toXml(testFileName, results));
             } catch (IOException e) {
-                throw CommandFailedException.usage("'" + junit + "' can't be written: " + e);
+                throw CommandFailedException.usage("'" + junitFile + "' can't be written: " + e);
             }
         }
-        return (failed == 0 ? ExitCode.OK : ExitCode.DIFFERENT).code();
+        return (failedCount == 0 ? ExitCode.OK : ExitCode.DIFFERENT).code();
     }
 
     /** Runs one test. A program that hangs or crashes fails only this test. */
-    private static Result run(TestCase test, Wiring wiring, Programs programs) {
-        long start = System.nanoTime();
+    private static Result run(TestCase test, Wiring wiring, ProgramManager programs) {
+        long startNanos = System.nanoTime();
         List<String> failures;
         List<String> warnings = List.of();
         try {
-            Verdict verdict = new TestRun(test, wiring, programs).run();
-            failures = verdict.failures();
-            warnings = verdict.warnings();
+            TestEvaluator evaluator = new TestRun(test, wiring, programs).run();
+            failures = evaluator.failures();
+            warnings = evaluator.warnings();
         } catch (CommandFailedException e) {
-            if (e.exit() != ExitCode.FAILED) {
+            if (e.exitCode() != ExitCode.FAILED) {
                 throw e;
             }
             failures = String.valueOf(e.getMessage()).lines().toList();
         }
-        return new Result(test, failures, warnings, Duration.ofNanos(System.nanoTime() - start));
+        return new Result(test, failures, warnings, Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
-    private void show(Result result, String file) {
+    private void printResult(Result result, String file) {
         TestCase test = result.test();
         env().println(Table.printable(
                 result.failures().isEmpty()

@@ -4,35 +4,35 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.compare.Findings;
 import io.aion.ctl.trial.compare.FindingsJson;
 import io.aion.ctl.trial.compare.FindingsText;
-import io.aion.ctl.trial.compare.Report;
+import io.aion.ctl.trial.compare.FindingsCollector;
 import java.time.Duration;
 import java.time.Instant;
 
 /**
  * The result that {@code aionctl try} prints.
  *
- * @param kanban the number of recorded kanban that reached a microservice in the dry run. If no microservice ran, the
+ * @param kanbanCount the number of recorded kanban that reached a microservice in the dry run. If no microservice ran, the
  *     number that the affected microservices would have received
- * @param leftOut the number of kanban that were skipped because their files or payloads are gone
+ * @param skippedCount the number of kanban that were skipped because their files or payloads are gone
  * @param from the event time of the first recorded kanban
  * @param to the time up to which the recording is complete
- * @param took the real time that the dry run took
+ * @param elapsed the real time that the dry run took
  */
-record TrialOutcome(long kanban, long leftOut, Instant from, Instant to, Duration took, Findings findings) {
+record TrialOutcome(long kanbanCount, long skippedCount, Instant from, Instant to, Duration elapsed, Findings findings) {
 
     void print(Env env, boolean asJson) {
         if (asJson) {
-            env.println(JsonWriter.line(Json.NULL.with("result", json())));
+            env.println(JsonWriter.compact(Json.NULL.with("result", toJson())));
         } else {
-            env.println(Report.number(kanban) + " kanban of " + Ages.of(Duration.between(from, to)) + ", tried in "
-                    + Ages.of(took) + ". Nothing is applied.");
-            if (leftOut > 0) {
-                env.println(Report.number(leftOut) + " more are left out, because their files or payloads are gone.");
+            env.println(FindingsCollector.formatCount(kanbanCount) + " kanban of " + TimeText.duration(Duration.between(from, to)) + ", tried in "
+                    + TimeText.duration(elapsed) + ". Nothing is applied.");
+            if (skippedCount > 0) {
+                env.println(FindingsCollector.formatCount(skippedCount) + " more are left out, because their files or payloads are gone.");
             }
             FindingsText.lines(findings).forEach(line -> env.println(Table.printable(line)));
         }
@@ -46,12 +46,12 @@ record TrialOutcome(long kanban, long leftOut, Instant from, Instant to, Duratio
         return findings.untried().isEmpty() ? ExitCode.OK : ExitCode.UNTRIED;
     }
 
-    private Json json() {
+    private Json toJson() {
         return FindingsJson.of(findings)
-                .with("kanban", Json.of(kanban))
-                .with("leftOut", Json.of(leftOut))
+                .with("kanban", Json.of(kanbanCount))
+                .with("leftOut", Json.of(skippedCount))
                 .with("from", Json.of(from.toString()))
                 .with("to", Json.of(to.toString()))
-                .with("tookMillis", Json.of(took.toMillis()));
+                .with("tookMillis", Json.of(elapsed.toMillis()));
     }
 }

@@ -5,20 +5,20 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.StandardInput;
-import io.aion.ctl.command.file.LocalFile;
+import io.aion.ctl.command.file.LocalServicesFile;
 import io.aion.ctl.command.kanban.PersonalDataNote;
-import io.aion.ctl.trial.cases.SavedTest;
+import io.aion.ctl.trial.cases.TestGenerator;
 import io.aion.ctl.trial.compare.Findings;
-import io.aion.ctl.trial.compare.Report;
-import io.aion.ctl.trial.compare.Scope;
+import io.aion.ctl.trial.compare.FindingsCollector;
+import io.aion.ctl.trial.compare.TrialScope;
 import io.aion.ctl.trial.compare.Tolerance;
 import io.aion.ctl.trial.engine.Pipeline;
 import io.aion.ctl.trial.engine.Placeholders;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.ctl.trial.programs.Playback;
 import io.aion.ctl.trial.programs.ProgramChanges;
-import io.aion.ctl.trial.programs.Programs;
-import io.aion.ctl.trial.recording.LogSpan;
+import io.aion.ctl.trial.programs.ProgramManager;
+import io.aion.ctl.trial.recording.LogRangeReader;
 import io.aion.ctl.trial.recording.Recording;
 import io.aion.ctl.trial.recording.RecordingFile;
 import io.aion.ctl.trial.recording.RecordingWriter;
@@ -62,7 +62,7 @@ public final class TryCommand extends AionCommand {
     private Path file;
 
     @Mixin
-    private final SpanOptions span = new SpanOptions();
+    private final TimeRangeOptions timeRange = new TimeRangeOptions();
 
     @Option(
             names = "--recording",
@@ -76,10 +76,10 @@ public final class TryCommand extends AionCommand {
             paramLabel = "SERVICE",
             split = ",",
             description = "Also runs this rule or program, although it has not changed. May be repeated.")
-    private List<String> named = new ArrayList<>();
+    private List<String> requestedServices = new ArrayList<>();
 
     @Option(names = "--all", description = "Runs every rule, and every program that gets kanban.")
-    private boolean all;
+    private boolean runAll;
 
     @Option(names = "--no-programs", description = "Skips your own programs, except those that --run names.")
     private boolean noPrograms;
@@ -88,7 +88,7 @@ public final class TryCommand extends AionCommand {
             names = {"-y", "--yes"},
             description =
                     "Starts your own programs without confirmation. aionctl prompts only in an interactive terminal.")
-    private boolean yes;
+    private boolean skipConfirmation;
 
     @Option(
             names = "--against",
@@ -101,7 +101,7 @@ public final class TryCommand extends AionCommand {
             paramLabel = "FIELD",
             split = ",",
             description = "Ignores a metadata field that differs in every run, such as result.time. May be repeated.")
-    private List<String> ignored = new ArrayList<>();
+    private List<String> ignoredFields = new ArrayList<>();
 
     @Option(
             names = "--tolerance",
@@ -116,55 +116,55 @@ public final class TryCommand extends AionCommand {
     private @Nullable Path testFile;
 
     @Option(names = "--events", description = "Prints the progress and the final result as JSON Lines.")
-    private boolean events;
+    private boolean jsonEvents;
 
     @Mixin
-    private final WaitOption wait = new WaitOption();
+    private final WaitOption waitOption = new WaitOption();
 
     @Mixin
-    private final DeviceOption device = new DeviceOption();
+    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected ExitCode run(AionApi api) {
-        LocalFile changed =
-                LocalFile.load(env(), file, device.name().map(Set::of).orElse(Set.of()));
-        Wiring after = Trials.wiringOf(changed.read().split(), device.name()).withLimits(changed::folder);
-        Trials.requireKnown(named, after);
-        Optional<Wiring> before = earlierText(api).map(text -> Trials.parseCurrent(text, device.name()));
-        Scope scope = scope(before, after, changed.folder());
-        if (scope.runs().isEmpty() && scope.watched().isEmpty()) {
-            String message = all
+        LocalServicesFile changedFile =
+                LocalServicesFile.load(env(), file, deviceOption.name().map(Set::of).orElse(Set.of()));
+        Wiring newWiring = TrialSupport.wiringOf(changedFile.parsed().split(), deviceOption.name()).withLimits(changedFile::folder);
+        TrialSupport.requireKnown(requestedServices, newWiring);
+        Optional<Wiring> oldWiring = fetchBaseline(api).map(text -> TrialSupport.parseCurrent(text, deviceOption.name()));
+        TrialScope scope = selectScope(oldWiring, newWiring, changedFile.folder());
+        if (scope.executed().isEmpty() && scope.observed().isEmpty()) {
+            String message = runAll
                     ? "The file has no rule or program that a trial can run. Other ready-mades never run in one."
                     : "No rule, program or edge has changed. --all runs them nevertheless.";
-            env().say(message);
-            if (events) {
+            env().printErr(message);
+            if (jsonEvents) {
                 Instant now = env().clock().instant();
                 new TrialOutcome(0, 0, now, now, Duration.ZERO, Findings.NONE).print(env(), true);
             }
             return ExitCode.OK;
         }
-        Instant from = span.from(env());
-        Instant to = recordingFile == null ? span.endInLog(env(), device.target(api)) : span.to(env());
+        Instant from = timeRange.from(env());
+        Instant to = recordingFile == null ? timeRange.endInLog(env(), deviceOption.targetApi(api)) : timeRange.to(env());
         // Rebuild the state that the rules had at `from`. With a recording file, they start empty.
         SpanStart start = recordingFile == null
-                ? Trials.start(env(), device.target(api), after, scope.runs(), from, Duration.ZERO)
-                : SpanStart.unknown(from);
+                ? TrialSupport.findStart(env(), deviceOption.targetApi(api), newWiring, scope.executed(), from, Duration.ZERO)
+                : SpanStart.withoutState(from);
         Recording recording = recordingFile == null
-                ? new LogSpan(device.target(api), "", start.readFrom(), to)
-                : new RecordingFile(recordingFile, after.file().timeZone()).between(from, to);
-        Report report = new Report(before, after, scope, new Tolerance(ignored, tolerance.abs()), start, from);
-        try (Programs programs = wait.programs(env(), after, changed.folder())) {
+                ? new LogRangeReader(deviceOption.targetApi(api), "", start.readFrom(), to)
+                : new RecordingFile(recordingFile, newWiring.file().timeZone()).between(from, to);
+        FindingsCollector report = new FindingsCollector(oldWiring, newWiring, scope, new Tolerance(ignoredFields, tolerance.abs()), start, from);
+        try (ProgramManager programs = waitOption.createPrograms(env(), newWiring, changedFile.folder())) {
             TrialOutcome outcome = compare(
                     recording,
                     from,
-                    new Pipeline(after, scope.runs(), start.state(), programs::stage, report),
-                    new Playback(after, scope.runs(), programs),
+                    new Pipeline(newWiring, scope.executed(), start.state(), programs::createStage, report),
+                    new Playback(newWiring, scope.executed(), programs),
                     report);
-            span.warnOfLateStart(env(), outcome.from());
-            outcome.print(env(), events);
+            timeRange.warnOfLateStart(env(), outcome.from());
+            outcome.print(env(), jsonEvents);
             programs.stop();
             if (testFile != null) {
-                save(testFile, new SavedTest(after, programs, ignored), recording, scope, outcome.findings());
+                saveTest(testFile, new TestGenerator(newWiring, programs, ignoredFields), recording, scope, outcome.findings());
             }
             return outcome.exitCode();
         }
@@ -174,11 +174,11 @@ public final class TryCommand extends AionCommand {
      * Returns the services.yml to compare with: the revision in {@code --against}, or else the current file. Returns
      * empty for a recording without {@code --against}, because a recording does not say which file produced it.
      */
-    private Optional<String> earlierText(AionApi api) {
+    private Optional<String> fetchBaseline(AionApi api) {
         if (revision != null) {
-            return Optional.of(api.text("/api/file/revisions/" + AionApi.escaped(revision), true));
+            return Optional.of(api.getText("/api/file/revisions/" + AionApi.urlEncode(revision), true));
         }
-        return recordingFile == null ? Optional.of(Trials.textInEffect(api)) : Optional.empty();
+        return recordingFile == null ? Optional.of(TrialSupport.fetchCurrentFile(api)) : Optional.empty();
     }
 
     /**
@@ -188,86 +188,86 @@ public final class TryCommand extends AionCommand {
      *
      * <p>In a terminal, asks for confirmation before it includes the user's programs.
      */
-    private Scope scope(Optional<Wiring> before, Wiring after, Path folder) {
+    private TrialScope selectScope(Optional<Wiring> oldWiring, Wiring newWiring, Path folder) {
         Instant recordedAt = recordingFile == null
-                ? span.from(env())
+                ? timeRange.from(env())
                 : Instant.ofEpochMilli(recordingFile.toFile().lastModified());
-        Set<String> forced = new HashSet<>(named);
-        Set<String> edited = new HashSet<>();
-        after.services().forEach((name, service) -> {
-            boolean hasInput = service.hasQueue() && !after.senders(name).isEmpty();
+        Set<String> forcedServices = new HashSet<>(requestedServices);
+        Set<String> editedServices = new HashSet<>();
+        newWiring.services().forEach((name, service) -> {
+            boolean hasInput = service.hasQueue() && !newWiring.senders(name).isEmpty();
             // A rule is forced by --all or --recording. So is a connector that has input and whose settings refer to
             // kanban fields. A user's program that has input is forced only by --all.
             if (service.isRule()
                             || (hasInput
-                                    && !Placeholders.of(after, name).fields().isEmpty())
-                    ? all || recordingFile != null
-                    : all && hasInput && after.isProgram(name)) {
-                forced.add(name);
+                                    && !Placeholders.of(newWiring, name).requiredFields().isEmpty())
+                    ? runAll || recordingFile != null
+                    : runAll && hasInput && newWiring.isProgram(name)) {
+                forcedServices.add(name);
             }
             // Always run a rule that has a limits file. The limits may have changed, and aionctl can't tell, because
             // only the device has the old file.
-            LimitsFile.namedBy(service).ifPresent(_ -> forced.add(name));
+            LimitsFile.namedBy(service).ifPresent(_ -> forcedServices.add(name));
             if (hasInput
                     && !service.isRule()
-                    && (service.readyMadeProgram().isEmpty() || after.isProgram(name))
+                    && (service.readyMadeProgram().isEmpty() || newWiring.isProgram(name))
                     && ProgramChanges.changedSince(recordedAt, service, folder)) {
-                edited.add(name);
+                editedServices.add(name);
             }
         });
-        Scope scope =
-                Scope.of(before.orElse(after), after, forced, edited, name -> !noPrograms || named.contains(name));
-        boolean prompt = Trials.warnOfPrograms(env(), after, scope.runs()) && env().inIsTerminal() && !yes;
-        return prompt && !StandardInput.confirms(env(), "Start them? If not, only rules run.")
-                ? Scope.of(before.orElse(after), after, forced, edited, _ -> false)
+        TrialScope scope =
+                TrialScope.of(oldWiring.orElse(newWiring), newWiring, forcedServices, editedServices, name -> !noPrograms || requestedServices.contains(name));
+        boolean shouldAsk = TrialSupport.warnOfPrograms(env(), newWiring, scope.executed()) && env().inIsTerminal() && !skipConfirmation;
+        return shouldAsk && !StandardInput.confirm(env(), "Start them? If not, only rules run.")
+                ? TrialScope.of(oldWiring.orElse(newWiring), newWiring, forcedServices, editedServices, _ -> false)
                 : scope;
     }
 
     /** Plays the recording through the changed pipeline, and compares the new output with the recorded output. */
     private TrialOutcome compare(
-            Recording recording, Instant from, Pipeline pipeline, Playback playback, Report report) {
-        long start = System.nanoTime();
+            Recording recording, Instant from, Pipeline pipeline, Playback playback, FindingsCollector report) {
+        long startNanos = System.nanoTime();
         Instant end;
-        try (ProgressBar bar = new ProgressBar(env(), recording, events)) {
+        try (ProgressBar bar = new ProgressBar(env(), recording, jsonEvents)) {
             end = playback.play(recording, from, pipeline, kanban -> {
                 report.addRecorded(kanban);
-                bar.show(playback.delivered());
+                bar.show(playback.deliveredCount());
             });
-            if (report.firstTime().isEmpty() && playback.skipped() == 0) {
-                throw SpanOptions.noKanban();
+            if (report.firstTime().isEmpty() && playback.skippedCount() == 0) {
+                throw TimeRangeOptions.noKanbanFailure();
             }
             // A live rule's timers fire one second late, so the log lacks the output of timers that were due in its
             // last second. Stop one second early, so that this output is not reported as a difference.
             pipeline.finish(recordingFile == null ? end.minusSeconds(1) : end);
         }
         Findings findings = report.finish(end, playback.unknownSenders());
-        Duration took = Duration.ofNanos(System.nanoTime() - start);
-        long tried = findings.ran().isEmpty()
-                ? findings.watched().stream()
-                        .mapToLong(Findings.ObservedService::wouldGet)
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+        long kanbanCount = findings.executed().isEmpty()
+                ? findings.observed().stream()
+                        .mapToLong(Findings.ObservedService::simulatedInputs)
                         .sum()
-                : playback.delivered();
-        return new TrialOutcome(tried, playback.skipped(), report.firstTime().orElse(end), end, took, findings);
+                : playback.deliveredCount();
+        return new TrialOutcome(kanbanCount, playback.skippedCount(), report.firstTime().orElse(end), end, elapsed, findings);
     }
 
     /**
      * Saves a test with the kanban around the first difference. The excerpt starts early enough to fill the rules'
      * windows.
      */
-    private void save(Path into, SavedTest test, Recording recording, Scope scope, Findings findings) {
-        if (findings.firstDifference().orElse(null) instanceof Instant time) {
-            Duration longestLookback = scope.runs().stream()
-                    .map(name -> test.wiring().lookback(name, scope.runs()))
+    private void saveTest(Path targetFile, TestGenerator generator, Recording recording, TrialScope scope, Findings findings) {
+        if (findings.firstDifferenceTime().orElse(null) instanceof Instant time) {
+            Duration longestLookback = scope.executed().stream()
+                    .map(name -> generator.wiring().lookback(name, scope.executed()))
                     .max(Duration::compareTo)
                     .orElseThrow();
             Recording excerpt = recording.between(time.minus(longestLookback).minusSeconds(1), time.plusSeconds(3));
-            Set<String> receivers = new LinkedHashSet<>(scope.watched());
-            receivers.retainAll(test.wiring().names());
-            RecordingWriter writer = test.save(excerpt, time, receivers, into);
-            env().say("added a test with " + Report.number(writer.written()) + " recorded kanban to " + into);
-            PersonalDataNote.print(env(), test.wiring().file(), writer.services());
+            Set<String> receivers = new LinkedHashSet<>(scope.observed());
+            receivers.retainAll(generator.wiring().receiverNames());
+            RecordingWriter writer = generator.save(excerpt, time, receivers, targetFile);
+            env().printErr("added a test with " + FindingsCollector.formatCount(writer.writtenCount()) + " recorded kanban to " + targetFile);
+            PersonalDataNote.print(env(), generator.wiring().file(), writer.senders());
         } else {
-            env().say("the trial found no output that differs, so no test was saved");
+            env().printErr("the trial found no output that differs, so no test was saved");
         }
     }
 }

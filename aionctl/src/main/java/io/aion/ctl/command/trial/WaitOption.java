@@ -2,7 +2,7 @@ package io.aion.ctl.command.trial;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.trial.engine.Wiring;
-import io.aion.ctl.trial.programs.Programs;
+import io.aion.ctl.trial.programs.ProgramManager;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;
@@ -17,9 +17,9 @@ final class WaitOption {
             defaultValue = "2m",
             description =
                     "Timeout for one of your programs to start, or to handle one kanban. Default: ${DEFAULT-VALUE}.")
-    private Duration wait = Duration.ofMinutes(2);
+    private Duration timeout = Duration.ofMinutes(2);
 
-    Programs programs(Env env, Wiring wiring, Path servicesDir) {
-        return new Programs(env, wiring.file(), servicesDir, wait);
+    ProgramManager createPrograms(Env env, Wiring wiring, Path servicesDir) {
+        return new ProgramManager(env, wiring.file(), servicesDir, timeout);
     }
 }

@@ -21,11 +21,11 @@ public final class WebCommand extends AionCommand {
             throw CommandFailedException.failed("AION's answer has no code");
         }
         // Show "localhost", which is more familiar than its address.
-        String page = api.url().replaceFirst("^http://127\\.0\\.0\\.1(?=[:/]|$)", "http://localhost");
-        env().println(page + "/#code=" + code);
+        String pageUrl = api.baseUrl().replaceFirst("^http://127\\.0\\.0\\.1(?=[:/]|$)", "http://localhost");
+        env().println(pageUrl + "/#code=" + code);
         if (Kubectl.of(env()).isPresent()) {
             env().out().flush();
-            env().say("The address works until you end this command with Ctrl-C.");
+            env().printErr("The address works until you end this command with Ctrl-C.");
             env().err().flush();
             // Keep the port forwarding alive: wait for kubectl, the only child process.
             ProcessHandle.current()

@@ -31,12 +31,12 @@ public final class WebUserAddCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        String password = StandardInput.secret(env(), "Password", true);
+        String password = StandardInput.readSecret(env(), "Password", true);
         if (password.isEmpty()) {
             throw CommandFailedException.usage("the password is empty; type it, or send it to standard input");
         }
         Json body = new Json.Obj(Map.of("role", Json.of(role), "password", Json.of(password)));
-        api.send("PUT", "/api/users/" + AionApi.escaped(name), body);
+        api.send("PUT", "/api/users/" + AionApi.urlEncode(name), body);
         env().println(name + " may sign in as " + role);
         return ExitCode.OK;
     }

@@ -17,9 +17,9 @@ public final class WebUserListCommand extends ShowCommand {
     }
 
     @Override
-    protected List<String> lines(Json answer, int width) {
+    protected List<String> formatLines(Json response, int width) {
         Table table = new Table("NAME", "ROLE");
-        answer.items().forEach(user -> table.row(user.text("name"), user.text("role")));
+        response.items().forEach(user -> table.addRow(user.text("name"), user.text("role")));
         return table.linesOr("none", width);
     }
 }

@@ -15,7 +15,7 @@ public final class WebUserRemoveCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        api.send("DELETE", "/api/users/" + AionApi.escaped(name));
+        api.send("DELETE", "/api/users/" + AionApi.urlEncode(name));
         env().println("removed " + name);
         return ExitCode.OK;
     }

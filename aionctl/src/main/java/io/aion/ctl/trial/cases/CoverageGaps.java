@@ -18,32 +18,32 @@ import java.util.TreeSet;
  * Detects parts of the pipeline that a test did not exercise. If such a gap makes an expectation always true, the test
  * fails. Other gaps cause a warning.
  *
- * <p>Gaps arise because a test runs only some microservices ({@code runs}). For example, connectors with side effects
+ * <p>Gaps arise because a test runs only some microservices ({@code servicesToRun}). For example, connectors with side effects
  * never run. The test's {@code answers} can replace them with stubs.
  */
 final class CoverageGaps {
 
     private final TestCase test;
     private final Wiring wiring;
-    private final Set<String> runs;
+    private final Set<String> servicesToRun;
     /** The microservices that received kanban but did not run. */
-    private final Set<String> idle = new TreeSet<>();
+    private final Set<String> idleReceivers = new TreeSet<>();
     /** The microservices that sent kanban, whether they ran or the test simulated them. */
     private final Set<String> senders = new HashSet<>();
 
     private final Set<String> failures = new LinkedHashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
 
-    CoverageGaps(TestCase test, Wiring wiring, Set<String> runs) {
+    CoverageGaps(TestCase test, Wiring wiring, Set<String> servicesToRun) {
         this.test = test;
         this.wiring = wiring;
-        this.runs = runs;
+        this.servicesToRun = servicesToRun;
     }
 
-    void received(String receiver, OutputKanban kanban) {
+    void recordDelivery(String receiver, OutputKanban kanban) {
         senders.add(kanban.sender().service());
-        if (!runs.contains(receiver)) {
-            idle.add(receiver);
+        if (!servicesToRun.contains(receiver)) {
+            idleReceivers.add(receiver);
         }
     }
 
@@ -51,8 +51,8 @@ final class CoverageGaps {
      * Records that a connector would reject a kanban. This is only a warning, because a test may omit the fields that
      * are irrelevant to it.
      */
-    void wouldReject(String readyMade, String reason) {
-        warnings.add(readyMade + " would give a kanban up: " + reason);
+    void recordRejection(String connector, String reason) {
+        warnings.add(connector + " would give a kanban up: " + reason);
     }
 
     /**
@@ -68,7 +68,7 @@ final class CoverageGaps {
             (suggestion.isPresent() ? failures : warnings)
                     .add("the recording has kanban of '" + name + "', but services.yml has no such microservice"
                             + suggestion
-                                    .map(near -> " (did you mean " + near + "?)")
+                                    .map(knownName -> " (did you mean " + knownName + "?)")
                                     .orElse(""));
         }
         if (senders.isEmpty() && test.given().stream().anyMatch(TestCase.Play.class::isInstance)) {
@@ -78,17 +78,17 @@ final class CoverageGaps {
         // "no kanban" downstream is always true and proves nothing. That fails the test, unless the upstream
         // microservice is a source. Any other expectation only gets a warning.
         test.expect()
-                .forEach((name, expected) -> wiring.upstream(Set.of(name), runs::contains).stream()
-                        .filter(sender -> idle.contains(sender) && !senders.contains(sender))
-                        .forEach(sender -> (expected.isEmpty() && !isSource(sender) ? failures : warnings)
+                .forEach((name, expectedKanban) -> wiring.upstream(Set.of(name), servicesToRun::contains).stream()
+                        .filter(sender -> idleReceivers.contains(sender) && !senders.contains(sender))
+                        .forEach(sender -> (expectedKanban.isEmpty() && !isSource(sender) ? failures : warnings)
                                 .add(sender + " got kanban but does not run in a test, so " + name
                                         + " gets nothing from it; 'answers' can say what it finishes")));
         // Expected dead letters can be checked fully only for a microservice that really runs. For a connector, the
         // test checks only that each kanban has the fields that its settings use as placeholders.
         for (String name : test.dead().keySet()) {
-            if (!Placeholders.of(wiring, name).fields().isEmpty()) {
+            if (!Placeholders.of(wiring, name).requiredFields().isEmpty()) {
                 warnings.add(name + " does not run in a test; only its placeholders were checked");
-            } else if (!runs.contains(name) || test.answers().containsKey(name)) {
+            } else if (!servicesToRun.contains(name) || test.answers().containsKey(name)) {
                 failures.add(name + " does not run in this test, so 'dead' can say nothing about it");
             }
         }

@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
 public final class JunitReport {
 
     /** The result of one test. The test has passed if there are no failures. */
-    public record Result(TestCase test, List<String> failures, List<String> warnings, Duration took) {}
+    public record Result(TestCase test, List<String> failures, List<String> warnings, Duration elapsed) {}
 
     private JunitReport() {}
 
     /** Returns the XML document for the tests of one file. */
-    public static String xml(String file, List<Result> results) {
-        long failed =
+    public static String toXml(String file, List<Result> results) {
+        long failedCount =
                 results.stream().filter(result -> !result.failures().isEmpty()).count();
         StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-        xml.append("<testsuite name=\"" + escape(file) + "\" tests=\"" + results.size() + "\" failures=\"" + failed
+        xml.append("<testsuite name=\"" + escape(file) + "\" tests=\"" + results.size() + "\" failures=\"" + failedCount
                 + "\" errors=\"0\">\n");
         for (Result result : results) {
             xml.append(String.format(
@@ -27,7 +27,7 @@ public final class JunitReport {
                     "  <testcase classname=\"%s\" name=\"%s\" time=\"%.3f\">",
                     escape(file),
                     escape(result.test().name()),
-                    result.took().toMillis() / 1_000.0));
+                    result.elapsed().toMillis() / 1_000.0));
             if (!result.failures().isEmpty()) {
                 xml.append("<failure message=\"" + escape(result.failures().getFirst()) + "\">")
                         .append(result.failures().stream()

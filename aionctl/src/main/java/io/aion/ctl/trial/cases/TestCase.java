@@ -2,7 +2,7 @@ package io.aion.ctl.trial.cases;
 
 import io.aion.ctl.json.PlainValues;
 import io.aion.ctl.trial.engine.OutputKanban;
-import io.aion.ctl.trial.engine.Values;
+import io.aion.ctl.trial.engine.MetadataValues;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,9 +30,9 @@ public record TestCase(
         int line,
         Instant start,
         List<Step> given,
-        Map<String, Content> answers,
-        Map<String, List<Content>> expect,
-        Map<String, List<Content>> dead) {
+        Map<String, KanbanSpec> answers,
+        Map<String, List<KanbanSpec>> expect,
+        Map<String, List<KanbanSpec>> dead) {
 
     /** One entry of {@code given}. */
     public sealed interface Step {}
@@ -41,15 +41,15 @@ public record TestCase(
      * Sends kanban as the output of the microservice {@code from}, or directly to the microservice {@code to}.
      *
      * @param from the sender, or empty if {@code to} is set
-     * @param number the sender's instance number
-     * @param every the interval between kanban, or zero for a single one
-     * @param length how long to keep sending
+     * @param instanceNumber the sender's instance number
+     * @param interval the interval between kanban, or zero for a single one
+     * @param duration how long to keep sending
      */
-    public record Send(String from, String to, int number, Content content, Duration every, Duration length)
+    public record Send(String from, String to, int instanceNumber, KanbanSpec spec, Duration interval, Duration duration)
             implements Step {}
 
     /** Advances the simulated time. */
-    public record Wait(Duration length) implements Step {}
+    public record Wait(Duration duration) implements Step {}
 
     /** Plays a recording with its original times. */
     public record Play(Path recording) implements Step {}
@@ -61,43 +61,43 @@ public record TestCase(
      * @param key the connection key, or empty to match any
      * @param files absolute paths
      */
-    public record Content(String from, String key, Map<String, @Nullable Object> metadata, List<String> files) {
+    public record KanbanSpec(String from, String key, Map<String, @Nullable Object> metadata, List<String> files) {
 
         /** Returns whether a kanban matches. It may have extra fields, but lists must have the same length. */
         boolean matches(OutputKanban kanban) {
             return (from.isEmpty() || from.equals(kanban.sender().service()))
-                    && (key.isEmpty() || key.equals(kanban.key()))
+                    && (key.isEmpty() || key.equals(kanban.connectionKey()))
                     && isSubset(metadata, kanban.kanban().metadata());
         }
 
         /** Formats this kanban as a line of the test file. */
-        String line() {
+        String toLine() {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("from", from);
             fields.put("key", key);
             fields.put("metadata", metadata);
             fields.values().removeIf(value -> value.equals("") || value.equals(Map.of()));
-            return PlainValues.line(fields);
+            return PlainValues.toCompactJson(fields);
         }
 
-        static Content of(OutputKanban kanban) {
-            return new Content(
-                    kanban.sender().service(), kanban.key(), kanban.kanban().metadata(), List.of());
+        static KanbanSpec of(OutputKanban kanban) {
+            return new KanbanSpec(
+                    kanban.sender().service(), kanban.connectionKey(), kanban.kanban().metadata(), List.of());
         }
 
         private static boolean isSubset(@Nullable Object expected, @Nullable Object actual) {
-            if (expected instanceof Map<?, ?> fields) {
-                return actual instanceof Map<?, ?> all
-                        && fields.entrySet().stream()
-                                .allMatch(field -> all.containsKey(field.getKey())
-                                        && isSubset(field.getValue(), all.get(field.getKey())));
+            if (expected instanceof Map<?, ?> expectedFields) {
+                return actual instanceof Map<?, ?> actualFields
+                        && expectedFields.entrySet().stream()
+                                .allMatch(field -> actualFields.containsKey(field.getKey())
+                                        && isSubset(field.getValue(), actualFields.get(field.getKey())));
             }
-            if (expected instanceof List<?> items) {
-                return actual instanceof List<?> all
-                        && all.size() == items.size()
-                        && IntStream.range(0, all.size()).allMatch(i -> isSubset(items.get(i), all.get(i)));
+            if (expected instanceof List<?> expectedItems) {
+                return actual instanceof List<?> actualItems
+                        && actualItems.size() == expectedItems.size()
+                        && IntStream.range(0, actualItems.size()).allMatch(i -> isSubset(expectedItems.get(i), actualItems.get(i)));
             }
-            return Values.same(expected, actual, BigDecimal.ZERO);
+            return MetadataValues.areEqual(expected, actual, BigDecimal.ZERO);
         }
     }
 }

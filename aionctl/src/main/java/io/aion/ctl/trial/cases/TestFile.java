@@ -1,6 +1,6 @@
 package io.aion.ctl.trial.cases;
 
-import io.aion.ctl.trial.cases.TestCase.Content;
+import io.aion.ctl.trial.cases.TestCase.KanbanSpec;
 import io.aion.ctl.trial.cases.TestCase.Step;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.services.Faults;
@@ -36,16 +36,16 @@ public final class TestFile {
     /** The default start time. It is midnight in UTC, so that the first window is complete. */
     private static final Instant DEFAULT_START = Instant.parse("2026-01-01T00:00:00Z");
 
-    private static final long MAX_KANBAN = 100_000_000;
+    private static final long MAX_KANBAN_PER_STEP = 100_000_000;
 
     private final Wiring wiring;
     private final Path folder;
-    private final TestNodes nodes;
+    private final TestNodeReader reader;
 
     private TestFile(Wiring wiring, Path folder, Faults faults) {
         this.wiring = wiring;
         this.folder = folder;
-        nodes = new TestNodes(faults);
+        reader = new TestNodeReader(faults);
     }
 
     /** Returns the path of the {@code services.test.yml} that belongs to a {@code services.yml}. */
@@ -59,12 +59,12 @@ public final class TestFile {
      * @param folder the folder against which relative paths are resolved
      */
     public static List<TestCase> read(byte[] content, Path folder, Wiring wiring, Faults faults) {
-        TestFile file = new TestFile(wiring, folder, faults);
+        TestFile parser = new TestFile(wiring, folder, faults);
         try {
             Node root =
                     YamlReader.read(content).map(document -> document.root()).orElse(null);
-            List<TestCase> tests = file.nodes.entries(root, "the file").stream()
-                    .map(file::test)
+            List<TestCase> tests = parser.reader.entries(root, "the file").stream()
+                    .map(parser::parseTest)
                     .toList();
             if (tests.isEmpty() && faults.errors() == 0) {
                 faults.error(FilePosition.START, "the file has no test", "see docs/guides/testing.md");
@@ -76,149 +76,149 @@ public final class TestFile {
         }
     }
 
-    private TestCase test(Entry entry) {
-        int errorsBefore = nodes.faults().errors();
+    private TestCase parseTest(Entry entry) {
+        int errorsBefore = reader.faults().errors();
         Map<String, Node> fields =
-                nodes.fields(entry.value(), "a test", List.of("start", "given", "answers", "expect", "dead"));
-        List<Step> given = nodes.items(fields.get("given"), "'given'").stream()
-                .map(this::step)
+                reader.fields(entry.value(), "a test", List.of("start", "given", "answers", "expect", "dead"));
+        List<Step> given = reader.items(fields.get("given"), "'given'").stream()
+                .map(this::parseStep)
                 .toList();
-        Map<String, Content> answers = new LinkedHashMap<>();
-        for (Entry answer : nodes.entries(fields.get("answers"), "'answers'")) {
+        Map<String, KanbanSpec> answers = new LinkedHashMap<>();
+        for (Entry answer : reader.entries(fields.get("answers"), "'answers'")) {
             requireKnown(answer.key(), answer.at(), wiring.services().keySet());
             if (wiring.isRule(answer.key())) {
-                nodes.faults()
+                reader.faults()
                         .error(
                                 answer.at(),
                                 "'" + answer.key() + "' is a rule, which answers by itself",
                                 "to stand in for it, use 'from'");
             }
-            answers.put(answer.key(), content(nodes.fields(answer.value(), "an answer", List.of("key", "metadata"))));
+            answers.put(answer.key(), parseKanban(reader.fields(answer.value(), "an answer", List.of("key", "metadata"))));
         }
-        Map<String, List<Content>> expect = expectations(fields.get("expect"), "'expect'");
-        Map<String, List<Content>> dead = expectations(fields.get("dead"), "'dead'");
+        Map<String, List<KanbanSpec>> expect = parseExpectations(fields.get("expect"), "'expect'");
+        Map<String, List<KanbanSpec>> dead = parseExpectations(fields.get("dead"), "'dead'");
         // Report this only if the test has no other error, such as a misspelt key, that could be the cause.
-        if (expect.isEmpty() && dead.isEmpty() && nodes.faults().errors() == errorsBefore) {
-            nodes.faults().error(entry.at(), "the test expects nothing", "as in: expect: {foreman: []}");
+        if (expect.isEmpty() && dead.isEmpty() && reader.faults().errors() == errorsBefore) {
+            reader.faults().error(entry.at(), "the test expects nothing", "as in: expect: {foreman: []}");
         }
-        return new TestCase(entry.key(), entry.at().line(), start(fields.get("start")), given, answers, expect, dead);
+        return new TestCase(entry.key(), entry.at().line(), parseStartTime(fields.get("start")), given, answers, expect, dead);
     }
 
-    private Step step(Node node) {
-        int errorsBefore = nodes.faults().errors();
-        Map<String, Node> fields = nodes.fields(
+    private Step parseStep(Node node) {
+        int errorsBefore = reader.faults().errors();
+        Map<String, Node> fields = reader.fields(
                 node,
                 "a step",
                 List.of("from", "to", "number", "key", "metadata", "files", "every", "for", "wait", "recording"));
         if (fields.keySet().equals(Set.of("wait"))) {
-            return new TestCase.Wait(nodes.duration(fields.get("wait")));
+            return new TestCase.Wait(reader.duration(fields.get("wait")));
         }
         if (fields.size() == 1 && fields.get("recording") instanceof Node recording) {
-            return new TestCase.Play(file(recording));
+            return new TestCase.Play(parseFilePath(recording));
         }
         // Any other step sends kanban. It needs either "from" or "to", and neither "wait" nor "recording".
-        boolean oneKind = fields.containsKey("from") != fields.containsKey("to")
+        boolean isValidSend = fields.containsKey("from") != fields.containsKey("to")
                 && !fields.containsKey("wait")
                 && !fields.containsKey("recording");
-        if (!oneKind && nodes.faults().errors() == errorsBefore) {
-            nodes.error(
+        if (!isValidSend && reader.faults().errors() == errorsBefore) {
+            reader.reportError(
                     node, "a step has one of from, to, wait and recording", "as in: {from: press, metadata: {raw: 1}}");
         }
         if (fields.containsKey("every") != fields.containsKey("for")) {
-            nodes.error(node, "'every' and 'for' belong together", "as in: every: 100ms, for: 2s");
+            reader.reportError(node, "'every' and 'for' belong together", "as in: every: 100ms, for: 2s");
         }
-        Duration every = nodes.duration(fields.get("every"));
-        Duration length = nodes.duration(fields.get("for"));
-        if (!every.isZero() && length.dividedBy(every) > MAX_KANBAN) {
-            nodes.error(node, "the step makes more than " + MAX_KANBAN + " kanban", "make 'every' longer");
+        Duration interval = reader.duration(fields.get("every"));
+        Duration duration = reader.duration(fields.get("for"));
+        if (!interval.isZero() && duration.dividedBy(interval) > MAX_KANBAN_PER_STEP) {
+            reader.reportError(node, "the step makes more than " + MAX_KANBAN_PER_STEP + " kanban", "make 'every' longer");
         }
-        Content content = content(fields);
+        KanbanSpec spec = parseKanban(fields);
         return new TestCase.Send(
-                content.from(),
-                service(fields.get("to")),
-                number(fields.get("number"), content.from()),
-                content,
-                every,
-                length);
+                spec.from(),
+                parseServiceName(fields.get("to")),
+                parseInstanceNumber(fields.get("number"), spec.from()),
+                spec,
+                interval,
+                duration);
     }
 
-    private Map<String, List<Content>> expectations(@Nullable Node node, String label) {
-        Map<String, List<Content>> lists = new LinkedHashMap<>();
-        for (Entry entry : nodes.entries(node, label)) {
-            requireKnown(entry.key(), entry.at(), wiring.names());
-            List<Content> kanban = new ArrayList<>();
-            for (Node item : nodes.items(entry.value(), "what '" + entry.key() + "' gets")) {
-                kanban.add(content(nodes.fields(item, "an expected kanban", List.of("from", "key", "metadata"))));
+    private Map<String, List<KanbanSpec>> parseExpectations(@Nullable Node node, String label) {
+        Map<String, List<KanbanSpec>> expectations = new LinkedHashMap<>();
+        for (Entry entry : reader.entries(node, label)) {
+            requireKnown(entry.key(), entry.at(), wiring.receiverNames());
+            List<KanbanSpec> expectedKanban = new ArrayList<>();
+            for (Node item : reader.items(entry.value(), "what '" + entry.key() + "' gets")) {
+                expectedKanban.add(parseKanban(reader.fields(item, "an expected kanban", List.of("from", "key", "metadata"))));
             }
-            lists.put(entry.key(), kanban);
+            expectations.put(entry.key(), expectedKanban);
         }
-        return lists;
+        return expectations;
     }
 
-    private Content content(Map<String, Node> fields) {
-        return new Content(
-                service(fields.get("from")),
-                nodes.text(fields.get("key")),
-                nodes.metadata(fields.get("metadata")),
-                nodes.items(fields.get("files"), "'files'").stream()
-                        .map(name -> file(name).toString())
+    private KanbanSpec parseKanban(Map<String, Node> fields) {
+        return new KanbanSpec(
+                parseServiceName(fields.get("from")),
+                reader.text(fields.get("key")),
+                reader.metadata(fields.get("metadata")),
+                reader.items(fields.get("files"), "'files'").stream()
+                        .map(name -> parseFilePath(name).toString())
                         .toList());
     }
 
-    private String service(@Nullable Node node) {
-        String name = nodes.text(node);
+    private String parseServiceName(@Nullable Node node) {
+        String name = reader.text(node);
         if (node != null) {
             requireKnown(name, NodeFacts.at(node), wiring.services().keySet());
         }
         return name;
     }
 
-    private void requireKnown(String name, FilePosition at, Set<String> names) {
-        if (!names.contains(name)) {
+    private void requireKnown(String name, FilePosition position, Set<String> knownNames) {
+        if (!knownNames.contains(name)) {
             String hint = wiring.services().values().stream()
                     .filter(service -> service.renamedFrom().equals(name))
                     .map(service -> "it is now called " + service.name())
                     .findFirst()
-                    .orElse(TestNodes.suggestion(name, names));
-            nodes.faults().error(at, "services.yml has no microservice '" + name + "'", hint);
+                    .orElse(TestNodeReader.suggestion(name, knownNames));
+            reader.faults().error(position, "services.yml has no microservice '" + name + "'", hint);
         }
     }
 
     /** Parses the sender's instance number, which defaults to 1. */
-    private int number(@Nullable Node node, String sender) {
+    private int parseInstanceNumber(@Nullable Node node, String sender) {
         if (node == null) {
             return 1;
         }
         int scale = wiring.file().microservice(sender).map(Microservice::scale).orElse(1);
-        String text = nodes.text(node);
+        String text = reader.text(node);
         if (text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= scale) {
             return Integer.parseInt(text);
         }
-        nodes.error(node, "'number: " + text + "' is not an instance of the sender", "its scale is " + scale);
+        reader.reportError(node, "'number: " + text + "' is not an instance of the sender", "its scale is " + scale);
         return 1;
     }
 
-    private Instant start(@Nullable Node node) {
+    private Instant parseStartTime(@Nullable Node node) {
         if (node == null) {
             return DEFAULT_START;
         }
         try {
-            return OffsetDateTime.parse(nodes.text(node)).toInstant();
+            return OffsetDateTime.parse(reader.text(node)).toInstant();
         } catch (DateTimeParseException e) {
-            nodes.error(
+            reader.reportError(
                     node,
-                    "'" + nodes.text(node) + "' is not a time with its offset",
+                    "'" + reader.text(node) + "' is not a time with its offset",
                     "as in: 2026-03-01T05:59:00+09:00");
             return DEFAULT_START;
         }
     }
 
-    private Path file(Node node) {
-        Path file = folder.resolve(nodes.text(node).replace("\0", ""))
+    private Path parseFilePath(Node node) {
+        Path file = folder.resolve(reader.text(node).replace("\0", ""))
                 .toAbsolutePath()
                 .normalize();
         if (!Files.isRegularFile(file)) {
-            nodes.error(node, "there is no file " + file, "a path begins in the folder of the test file");
+            reader.reportError(node, "there is no file " + file, "a path begins in the folder of the test file");
         }
         return file;
     }

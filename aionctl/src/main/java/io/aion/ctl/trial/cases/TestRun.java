@@ -1,6 +1,6 @@
 package io.aion.ctl.trial.cases;
 
-import io.aion.ctl.trial.cases.TestCase.Content;
+import io.aion.ctl.trial.cases.TestCase.KanbanSpec;
 import io.aion.ctl.trial.cases.TestCase.Play;
 import io.aion.ctl.trial.cases.TestCase.Send;
 import io.aion.ctl.trial.cases.TestCase.Step;
@@ -11,7 +11,7 @@ import io.aion.ctl.trial.engine.Stage;
 import io.aion.ctl.trial.engine.StartState;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.ctl.trial.programs.Playback;
-import io.aion.ctl.trial.programs.Programs;
+import io.aion.ctl.trial.programs.ProgramManager;
 import io.aion.ctl.trial.recording.RecordingFile;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
@@ -40,31 +40,31 @@ public final class TestRun {
 
     private final TestCase test;
     private final Wiring wiring;
-    private final Programs programs;
+    private final ProgramManager programs;
 
     /** Prepares the test without running it. */
-    public TestRun(TestCase test, Wiring wiring, Programs programs) {
+    public TestRun(TestCase test, Wiring wiring, ProgramManager programs) {
         this.test = test;
         this.wiring = wiring;
         this.programs = programs;
     }
 
     /** Runs the test, and returns the evaluator that holds its failures and warnings. */
-    public Verdict run() {
-        Set<String> runs = servicesToRun();
-        CoverageGaps gaps = new CoverageGaps(test, wiring, runs);
-        Verdict verdict = new Verdict(test, wiring, gaps);
-        Playback playback = new Playback(wiring, runs, programs);
-        Pipeline pipeline = new Pipeline(wiring, runs, StartState.NONE, this::stage, verdict);
+    public TestEvaluator run() {
+        Set<String> servicesToRun = selectServicesToRun();
+        CoverageGaps gaps = new CoverageGaps(test, wiring, servicesToRun);
+        TestEvaluator evaluator = new TestEvaluator(test, wiring, gaps);
+        Playback playback = new Playback(wiring, servicesToRun, programs);
+        Pipeline pipeline = new Pipeline(wiring, servicesToRun, StartState.NONE, this::createStage, evaluator);
         try {
             Instant now = test.start();
             // If the test begins with a recording, the recording's first kanban sets the start time instead.
             if (test.given().isEmpty() || !(test.given().getFirst() instanceof Play)) {
-                pipeline.begin(now);
+                pipeline.start(now);
             }
             for (Step step : test.given()) {
                 now = switch (step) {
-                    case Wait wait -> now.plus(wait.length());
+                    case Wait wait -> now.plus(wait.duration());
                     case Send send -> send(send, now, pipeline);
                     case Play play ->
                         playback.play(
@@ -77,7 +77,7 @@ public final class TestRun {
             }
             pipeline.finish(now);
             gaps.evaluate(playback.unknownSenders());
-            return verdict;
+            return evaluator;
         } finally {
             programs.stop();
         }
@@ -88,50 +88,50 @@ public final class TestRun {
      * or is listed under {@code dead}. A microservice never runs if a {@code from} step of the test supplies its
      * output.
      */
-    private Set<String> servicesToRun() {
-        Set<String> simulated = new HashSet<>();
-        Set<String> addressed = new HashSet<>();
+    private Set<String> selectServicesToRun() {
+        Set<String> simulatedSenders = new HashSet<>();
+        Set<String> directReceivers = new HashSet<>();
         for (Step step : test.given()) {
             if (step instanceof Send send) {
-                simulated.add(send.from());
-                addressed.add(send.to());
+                simulatedSenders.add(send.from());
+                directReceivers.add(send.to());
             }
         }
         // A program can run only if it gets input, from the test or from another microservice.
-        Predicate<String> canRun = name -> !simulated.contains(name)
+        Predicate<String> canRun = name -> !simulatedSenders.contains(name)
                 && (test.answers().containsKey(name)
                         || wiring.isRule(name)
                         || (wiring.isProgram(name)
-                                && (addressed.contains(name)
+                                && (directReceivers.contains(name)
                                         || !wiring.senders(name).isEmpty())));
-        Set<String> wanted = new HashSet<>(test.expect().keySet());
-        wanted.addAll(test.dead().keySet());
-        Set<String> runs = new HashSet<>(wiring.upstream(wanted, canRun));
-        runs.addAll(test.dead().keySet());
-        wiring.names().stream().filter(wiring::isRule).forEach(runs::add);
-        runs.removeIf(canRun.negate());
-        return runs;
+        Set<String> checkedServices = new HashSet<>(test.expect().keySet());
+        checkedServices.addAll(test.dead().keySet());
+        Set<String> selected = new HashSet<>(wiring.upstream(checkedServices, canRun));
+        selected.addAll(test.dead().keySet());
+        wiring.receiverNames().stream().filter(wiring::isRule).forEach(selected::add);
+        selected.removeIf(canRun.negate());
+        return selected;
     }
 
     /**
      * Returns the stage for an instance: the real program, or a stub if the test has {@code answers} for it. The stub
      * sends each input on, with the answer's connection key and with the answer's metadata merged in.
      */
-    private Stage stage(Microservice service, int number) {
-        if (!(test.answers().get(service.name()) instanceof Content answer)) {
-            return programs.stage(service, number);
+    private Stage createStage(Microservice service, int instanceNumber) {
+        if (!(test.answers().get(service.name()) instanceof KanbanSpec answer)) {
+            return programs.createStage(service, instanceNumber);
         }
-        Instance instance = new Instance(service.name(), number);
-        return (kanban, _, _, results) -> kanban.forEach(input -> {
+        Instance instance = new Instance(service.name(), instanceNumber);
+        return (inputs, _, _, results) -> inputs.forEach(input -> {
             Map<String, @Nullable Object> metadata =
                     new LinkedHashMap<>(input.kanban().metadata());
             metadata.putAll(answer.metadata());
-            results.finished(new OutputKanban(
+            results.onOutput(new OutputKanban(
                     instance,
-                    KanbanId.derived(input.id(), instance.service(), number, 0),
+                    KanbanId.derived(input.id(), instance.service(), instanceNumber, 0),
                     input.flow(),
-                    input.time(),
-                    input.at(),
+                    input.eventTime(),
+                    input.sentAt(),
                     input.kanban().withConnectionKey(answer.key()).withMetadata(metadata),
                     "",
                     Duration.ZERO,
@@ -141,16 +141,16 @@ public final class TestRun {
 
     /** Sends the kanban of a step, and returns the simulated time at its end. */
     private static Instant send(Send step, Instant start, Pipeline pipeline) {
-        Content content = step.content();
+        KanbanSpec spec = step.spec();
         Kanban kanban =
-                Kanban.of(content.metadata()).withConnectionKey(content.key()).withFiles("", content.files());
-        Instance sender = new Instance(step.from().isEmpty() ? "(given)" : step.from(), step.number());
-        Instant end = start.plus(step.length());
+                Kanban.of(spec.metadata()).withConnectionKey(spec.key()).withFiles("", spec.files());
+        Instance sender = new Instance(step.from().isEmpty() ? "(given)" : step.from(), step.instanceNumber());
+        Instant end = start.plus(step.duration());
         Instant now = start;
         do {
             String id = KanbanId.first(Clock.fixed(now, ZoneOffset.UTC));
             pipeline.feed(new OutputKanban(sender, id, id, now, now, kanban, step.to(), Duration.ZERO, null));
-            now = now.plus(step.every());
+            now = now.plus(step.interval());
         } while (now.isBefore(end));
         return end;
     }

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
  * The result of a dry run, which feeds recorded kanban (messages) through a changed pipeline and compares the outputs
  * with the recorded ones. To dead-letter a kanban means to move it to the dead-letter queue.
  *
- * @param ran the microservices that ran, in pipeline order
- * @param watched the microservices that did not run, but have changed or may receive different kanban
+ * @param executed the microservices that ran, in pipeline order
+ * @param observed the microservices that did not run, but have changed or may receive different kanban
  * @param untried the microservices for which the dry run is inconclusive
  */
-public record Findings(List<ExecutedService> ran, List<ObservedService> watched, List<UntriedService> untried) {
+public record Findings(List<ExecutedService> executed, List<ObservedService> observed, List<UntriedService> untried) {
 
     /** The result for a change that affects no microservice. */
     public static final Findings NONE = new Findings(List.of(), List.of(), List.of());
@@ -23,60 +23,60 @@ public record Findings(List<ExecutedService> ran, List<ObservedService> watched,
     /**
      * A microservice that ran.
      *
-     * @param gaveUpBefore the number of recorded kanban that it dead-letters without the change, or 0 if unknown
-     * @param memory how long an input can influence later outputs
+     * @param deadLetteredBefore the number of recorded kanban that it dead-letters without the change, or 0 if unknown
+     * @param lookback how long an input can influence later outputs
      */
-    public record ExecutedService(String name, long received, Outputs outputs, long gaveUpBefore, Duration memory) {
+    public record ExecutedService(String name, long inputCount, OutputSummary outputs, long deadLetteredBefore, Duration lookback) {
 
         /** Returns the number of kanban that the microservice would dead-letter. */
-        public long givenUp() {
-            return outputs.givenUp().stream().mapToLong(Difference::count).sum();
+        public long deadLetteredCount() {
+            return outputs.deadLetters().stream().mapToLong(Difference::count).sum();
         }
 
         /** Returns whether any output was compared, or any kanban was dead-lettered. */
         boolean hasResult() {
-            return outputs.finished() + outputs.wouldFinish() + givenUp() > 0;
+            return outputs.recordedCount() + outputs.simulatedCount() + deadLetteredCount() > 0;
         }
 
         // Dead letters count as differences only if their number has changed.
         Stream<Difference> differences() {
             return Stream.concat(
                     outputs.differences().stream(),
-                    givenUp() == gaveUpBefore ? Stream.empty() : outputs.givenUp().stream());
+                    deadLetteredCount() == deadLetteredBefore ? Stream.empty() : outputs.deadLetters().stream());
         }
     }
 
     /**
      * Compares a microservice's simulated outputs (those of the dry run) with its recorded outputs.
      *
-     * @param moreByKey the simulated count minus the recorded count, for each connection key whose counts differ
-     * @param givenUp the kanban that would be dead-lettered, grouped by reason
-     * @param notCompared the number of outputs that were skipped at the start and end of the time range
-     * @param took the recorded processing time per kanban, or zero if unknown
+     * @param countChangeByKey the simulated count minus the recorded count, for each connection key whose counts differ
+     * @param deadLetters the kanban that would be dead-lettered, grouped by reason
+     * @param skippedCount the number of outputs that were skipped at the start and end of the time range
+     * @param recordedMeanTime the recorded processing time per kanban, or zero if unknown
      */
-    public record Outputs(
-            long finished,
-            long wouldFinish,
-            SortedMap<String, Long> moreByKey,
+    public record OutputSummary(
+            long recordedCount,
+            long simulatedCount,
+            SortedMap<String, Long> countChangeByKey,
             List<Difference> differences,
-            List<Difference> givenUp,
-            long notCompared,
-            Duration took,
-            Duration wouldTake,
-            List<Timeline.Mark> timeline) {}
+            List<Difference> deadLetters,
+            long skippedCount,
+            Duration recordedMeanTime,
+            Duration simulatedMeanTime,
+            List<Timeline.TimeBucket> timeline) {}
 
     /** A group of similar differences, with the event time and the values of the first one. */
-    public record Difference(Kind kind, long count, Instant first, String example) {}
+    public record Difference(DifferenceKind kind, long count, Instant firstTime, String example) {}
 
     /**
      * The criterion by which differences are grouped.
      *
      * @param subject the connection key, field or rejection reason; empty for a new or missing output with the default
      *     key
-     * @param earlier the recorded connection key if the key has changed, and otherwise empty
+     * @param previousKey the recorded connection key if the key has changed, and otherwise empty
      */
-    public record Kind(Type type, String subject, String earlier) {
-        Kind(Type type, String subject) {
+    public record DifferenceKind(DifferenceType type, String subject, String previousKey) {
+        DifferenceKind(DifferenceType type, String subject) {
             this(type, subject, "");
         }
     }
@@ -86,7 +86,7 @@ public record Findings(List<ExecutedService> ran, List<ObservedService> watched,
      * input is dead-lettered ({@code GIVEN_UP}). {@code OTHER} collects the remaining differences once the number of
      * groups reaches its limit.
      */
-    public enum Type {
+    public enum DifferenceType {
         NEW,
         MISSING,
         KEY,
@@ -98,33 +98,33 @@ public record Findings(List<ExecutedService> ran, List<ObservedService> watched,
     /**
      * A microservice that did not run. Only its inputs are compared.
      *
-     * @param got the number of kanban that it received in the recording
-     * @param wouldGet the number of kanban that it would receive with the change
-     * @param changedProgram whether it is a program that would have run, had the user allowed it
-     * @param givenUp the kanban that it would dead-letter, because they lack a field that its settings require
-     * @param gaveUpBefore the number of such kanban without the change, or 0 if unknown
+     * @param recordedInputs the number of kanban that it received in the recording
+     * @param simulatedInputs the number of kanban that it would receive with the change
+     * @param isBlockedProgram whether it is a program that would have run, had the user allowed it
+     * @param deadLetters the kanban that it would dead-letter, because they lack a field that its settings require
+     * @param deadLetteredBefore the number of such kanban without the change, or 0 if unknown
      */
     public record ObservedService(
-            String name, long got, long wouldGet, boolean changedProgram, List<Difference> givenUp, long gaveUpBefore) {
+            String name, long recordedInputs, long simulatedInputs, boolean isBlockedProgram, List<Difference> deadLetters, long deadLetteredBefore) {
 
         boolean differs() {
-            return got != wouldGet
-                    || givenUp.stream().mapToLong(Difference::count).sum() != gaveUpBefore;
+            return recordedInputs != simulatedInputs
+                    || deadLetters.stream().mapToLong(Difference::count).sum() != deadLetteredBefore;
         }
     }
 
     /** Returns the event time of the first output that differs. */
-    public Optional<Instant> firstDifference() {
-        return ran.stream()
+    public Optional<Instant> firstDifferenceTime() {
+        return executed.stream()
                 .flatMap(ExecutedService::differences)
-                .map(Difference::first)
+                .map(Difference::firstTime)
                 .min(Instant::compareTo);
     }
 
     /** Returns whether the change has any effect. */
     public boolean differs() {
-        return firstDifference().isPresent()
-                || ran.stream().anyMatch(one -> one.givenUp() != one.gaveUpBefore())
-                || watched.stream().anyMatch(ObservedService::differs);
+        return firstDifferenceTime().isPresent()
+                || executed.stream().anyMatch(service -> service.deadLetteredCount() != service.deadLetteredBefore())
+                || observed.stream().anyMatch(ObservedService::differs);
     }
 }

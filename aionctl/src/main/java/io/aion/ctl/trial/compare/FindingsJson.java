@@ -4,7 +4,7 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.trial.compare.Findings.Difference;
 import io.aion.ctl.trial.compare.Findings.ExecutedService;
 import io.aion.ctl.trial.compare.Findings.ObservedService;
-import io.aion.ctl.trial.compare.Findings.Outputs;
+import io.aion.ctl.trial.compare.Findings.OutputSummary;
 import java.util.List;
 import java.util.function.Function;
 
@@ -20,65 +20,65 @@ public final class FindingsJson {
     public static Json of(Findings findings) {
         return Json.NULL
                 .with("differs", new Json.Bool(findings.differs()))
-                .with("ran", list(findings.ran(), FindingsJson::ran))
-                .with("watched", list(findings.watched(), FindingsJson::watched))
-                .with("untried", list(findings.untried(), FindingsJson::untried));
+                .with("ran", toArray(findings.executed(), FindingsJson::executedToJson))
+                .with("watched", toArray(findings.observed(), FindingsJson::observedToJson))
+                .with("untried", toArray(findings.untried(), FindingsJson::untriedToJson));
     }
 
-    private static Json ran(ExecutedService ran) {
-        Outputs outputs = ran.outputs();
+    private static Json executedToJson(ExecutedService ran) {
+        OutputSummary outputs = ran.outputs();
         return Json.NULL
                 .with("name", Json.of(ran.name()))
                 .with("summary", Json.of(FindingsText.summary(outputs)))
-                .with("received", Json.of(ran.received()))
-                .with("finished", Json.of(outputs.finished()))
-                .with("wouldFinish", Json.of(outputs.wouldFinish()))
-                .with("differences", list(outputs.differences(), FindingsJson::difference))
-                .with("givenUp", list(outputs.givenUp(), FindingsJson::difference))
-                .with("gaveUpBefore", Json.of(ran.gaveUpBefore()))
-                .with("notCompared", Json.of(outputs.notCompared()))
-                .with("tookMicros", Json.of(outputs.took().toNanos() / 1_000))
-                .with("wouldTakeMicros", Json.of(outputs.wouldTake().toNanos() / 1_000))
-                .with("timeline", list(outputs.timeline(), FindingsJson::mark));
+                .with("received", Json.of(ran.inputCount()))
+                .with("finished", Json.of(outputs.recordedCount()))
+                .with("wouldFinish", Json.of(outputs.simulatedCount()))
+                .with("differences", toArray(outputs.differences(), FindingsJson::differenceToJson))
+                .with("givenUp", toArray(outputs.deadLetters(), FindingsJson::differenceToJson))
+                .with("gaveUpBefore", Json.of(ran.deadLetteredBefore()))
+                .with("notCompared", Json.of(outputs.skippedCount()))
+                .with("tookMicros", Json.of(outputs.recordedMeanTime().toNanos() / 1_000))
+                .with("wouldTakeMicros", Json.of(outputs.simulatedMeanTime().toNanos() / 1_000))
+                .with("timeline", toArray(outputs.timeline(), FindingsJson::bucketToJson));
     }
 
-    private static Json difference(Difference group) {
+    private static Json differenceToJson(Difference group) {
         return Json.NULL
                 .with("type", Json.of(group.kind().type().name()))
                 .with("subject", Json.of(group.kind().subject()))
-                .with("earlier", Json.of(group.kind().earlier()))
+                .with("earlier", Json.of(group.kind().previousKey()))
                 .with("count", Json.of(group.count()))
-                .with("first", Json.of(group.first().toString()))
+                .with("first", Json.of(group.firstTime().toString()))
                 .with("example", Json.of(group.example()));
     }
 
-    private static Json mark(Timeline.Mark mark) {
+    private static Json bucketToJson(Timeline.TimeBucket mark) {
         return Json.NULL
-                .with("first", Json.of(mark.first().toString()))
-                .with("last", Json.of(mark.last().toString()))
-                .with("same", Json.of(mark.same()))
-                .with("gone", Json.of(mark.gone()))
+                .with("first", Json.of(mark.firstTime().toString()))
+                .with("last", Json.of(mark.lastTime().toString()))
+                .with("same", Json.of(mark.unchanged()))
+                .with("gone", Json.of(mark.removed()))
                 .with("added", Json.of(mark.added()));
     }
 
-    private static Json watched(ObservedService service) {
+    private static Json observedToJson(ObservedService service) {
         return Json.NULL
                 .with("name", Json.of(service.name()))
-                .with("got", Json.of(service.got()))
-                .with("wouldGet", Json.of(service.wouldGet()))
-                .with("changedProgram", new Json.Bool(service.changedProgram()))
-                .with("givenUp", list(service.givenUp(), FindingsJson::difference))
-                .with("gaveUpBefore", Json.of(service.gaveUpBefore()));
+                .with("got", Json.of(service.recordedInputs()))
+                .with("wouldGet", Json.of(service.simulatedInputs()))
+                .with("changedProgram", new Json.Bool(service.isBlockedProgram()))
+                .with("givenUp", toArray(service.deadLetters(), FindingsJson::differenceToJson))
+                .with("gaveUpBefore", Json.of(service.deadLetteredBefore()));
     }
 
-    private static Json untried(UntriedService service) {
+    private static Json untriedToJson(UntriedService service) {
         return Json.NULL
                 .with("name", Json.of(service.name()))
                 .with("reason", Json.of(service.reason().name()))
                 .with("text", Json.of(service.reason().text()));
     }
 
-    private static <T> Json list(List<T> items, Function<T, Json> json) {
-        return new Json.Arr(items.stream().map(json).toList());
+    private static <T> Json toArray(List<T> items, Function<T, Json> converter) {
+        return new Json.Arr(items.stream().map(converter).toList());
     }
 }

@@ -1,13 +1,13 @@
 package io.aion.ctl.trial.compare;
 
-import static io.aion.ctl.trial.compare.Report.number;
+import static io.aion.ctl.trial.compare.FindingsCollector.formatCount;
 
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.trial.compare.Findings.Difference;
 import io.aion.ctl.trial.compare.Findings.ExecutedService;
-import io.aion.ctl.trial.compare.Findings.Kind;
+import io.aion.ctl.trial.compare.Findings.DifferenceKind;
 import io.aion.ctl.trial.compare.Findings.ObservedService;
-import io.aion.ctl.trial.compare.Findings.Outputs;
+import io.aion.ctl.trial.compare.Findings.OutputSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,96 +27,96 @@ public final class FindingsText {
     /** Returns two columns: each microservice's name, and the change's effect on it. */
     public static List<String> lines(Findings findings) {
         Map<String, List<String>> byService = new LinkedHashMap<>();
-        findings.ran().forEach(item -> byService.put(item.name(), lines(item)));
-        findings.watched().forEach(item -> byService.put(item.name(), lines(item)));
+        findings.executed().forEach(service -> byService.put(service.name(), lines(service)));
+        findings.observed().forEach(service -> byService.put(service.name(), lines(service)));
         findings.untried()
-                .forEach(item -> byService
-                        .computeIfAbsent(item.name(), _ -> new ArrayList<>())
-                        .addFirst("not tried: " + item.reason().text()));
+                .forEach(service -> byService
+                        .computeIfAbsent(service.name(), _ -> new ArrayList<>())
+                        .addFirst("not tried: " + service.reason().text()));
         // Three spaces separate the columns.
-        int width = byService.keySet().stream().mapToInt(String::length).max().orElse(0) + 3;
+        int nameWidth = byService.keySet().stream().mapToInt(String::length).max().orElse(0) + 3;
         List<String> lines = new ArrayList<>();
         byService.forEach((name, details) -> {
             for (int i = 0; i < details.size(); i++) {
-                lines.add(("%-" + width + "s%s").formatted(i == 0 ? name : "", details.get(i)));
+                lines.add(("%-" + nameWidth + "s%s").formatted(i == 0 ? name : "", details.get(i)));
             }
         });
         return lines;
     }
 
     /** Summarizes the change in a microservice's outputs on one line. */
-    static String summary(Outputs outputs) {
-        if (outputs.finished() + outputs.wouldFinish() == 0 && outputs.notCompared() > 0) {
+    static String summary(OutputSummary outputs) {
+        if (outputs.recordedCount() + outputs.simulatedCount() == 0 && outputs.skippedCount() > 0) {
             return "no output was compared";
         }
-        String finished = "finished " + number(outputs.finished());
+        String recordedText = "finished " + formatCount(outputs.recordedCount());
         if (outputs.differences().isEmpty()) {
-            return finished + ", would finish the same";
+            return recordedText + ", would finish the same";
         }
-        String changes = outputs.moreByKey().entrySet().stream()
-                .map(change -> number(Math.abs(change.getValue()))
+        String changes = outputs.countChangeByKey().entrySet().stream()
+                .map(change -> formatCount(Math.abs(change.getValue()))
                         + (change.getValue() > 0 ? " more " : " fewer ")
                         + change.getKey())
                 .collect(Collectors.joining(", "));
-        return finished + ", would finish " + number(outputs.wouldFinish()) + (changes.isEmpty() ? "" : ": " + changes);
+        return recordedText + ", would finish " + formatCount(outputs.simulatedCount()) + (changes.isEmpty() ? "" : ": " + changes);
     }
 
-    private static List<String> lines(ExecutedService ran) {
-        Outputs outputs = ran.outputs();
+    private static List<String> lines(ExecutedService service) {
+        OutputSummary outputs = service.outputs();
         List<String> lines =
-                new ArrayList<>(List.of(ran.received() == 0 && !ran.hasResult() ? "got no kanban" : summary(outputs)));
-        for (Difference item : outputs.differences()) {
-            lines.add("  " + number(item.count()) + " " + describe(item.kind()) + ", " + example(item));
+                new ArrayList<>(List.of(service.inputCount() == 0 && !service.hasResult() ? "got no kanban" : summary(outputs)));
+        for (Difference difference : outputs.differences()) {
+            lines.add("  " + formatCount(difference.count()) + " " + describe(difference.kind()) + ", " + formatExample(difference));
         }
-        lines.addAll(deadLetterLines(outputs.givenUp(), ran.gaveUpBefore()));
-        if (!outputs.took().isZero() && !outputs.wouldTake().isZero()) {
-            lines.add("took " + millis(outputs.took()) + " for each kanban, would take " + millis(outputs.wouldTake()));
+        lines.addAll(deadLetterLines(outputs.deadLetters(), service.deadLetteredBefore()));
+        if (!outputs.recordedMeanTime().isZero() && !outputs.simulatedMeanTime().isZero()) {
+            lines.add("took " + formatMillis(outputs.recordedMeanTime()) + " for each kanban, would take " + formatMillis(outputs.simulatedMeanTime()));
         }
-        if (outputs.notCompared() > 0) {
-            lines.add("  " + number(outputs.notCompared()) + " at the ends of the span not compared"
-                    + (ran.memory().isZero() ? "" : ": it needs the " + Ages.of(ran.memory()) + " before"));
+        if (outputs.skippedCount() > 0) {
+            lines.add("  " + formatCount(outputs.skippedCount()) + " at the ends of the span not compared"
+                    + (service.lookback().isZero() ? "" : ": it needs the " + TimeText.duration(service.lookback()) + " before"));
         }
         return lines;
     }
 
     /** Describes a microservice that did not run, but has changed or may receive different kanban. */
-    private static List<String> lines(ObservedService item) {
-        List<String> lines = deadLetterLines(item.givenUp(), item.gaveUpBefore());
-        lines.addFirst("would get " + number(item.wouldGet()) + " kanban"
-                + (item.got() == item.wouldGet() ? ", as many as before" : " instead of " + number(item.got()))
+    private static List<String> lines(ObservedService service) {
+        List<String> lines = deadLetterLines(service.deadLetters(), service.deadLetteredBefore());
+        lines.addFirst("would get " + formatCount(service.simulatedInputs()) + " kanban"
+                + (service.recordedInputs() == service.simulatedInputs() ? ", as many as before" : " instead of " + formatCount(service.recordedInputs()))
                 + " (did not run)");
         return lines;
     }
 
-    private static List<String> deadLetterLines(List<Difference> groups, long before) {
+    private static List<String> deadLetterLines(List<Difference> groups, long deadLetteredBefore) {
         List<String> lines = new ArrayList<>();
-        for (Difference item : groups) {
-            lines.add("would give up " + number(item.count()) + ": " + describe(item.kind()));
-            lines.add("  " + example(item));
+        for (Difference difference : groups) {
+            lines.add("would give up " + formatCount(difference.count()) + ": " + describe(difference.kind()));
+            lines.add("  " + formatExample(difference));
         }
-        if (before > 0) {
-            lines.add("gives up " + number(before) + " without the change");
+        if (deadLetteredBefore > 0) {
+            lines.add("gives up " + formatCount(deadLetteredBefore) + " without the change");
         }
         return lines;
     }
 
-    private static String describe(Kind kind) {
+    private static String describe(DifferenceKind kind) {
         String key = kind.subject().isEmpty() ? "" : " with the key " + kind.subject();
         return switch (kind.type()) {
             case NEW -> "new" + key;
             case MISSING -> "missing" + key;
-            case KEY -> "with the key " + kind.subject() + " instead of " + kind.earlier();
+            case KEY -> "with the key " + kind.subject() + " instead of " + kind.previousKey();
             case FIELD -> "with another " + kind.subject();
             case GIVEN_UP -> kind.subject();
             case OTHER -> "of further kinds";
         };
     }
 
-    private static String example(Difference item) {
-        return "first at " + item.first() + ": " + item.example();
+    private static String formatExample(Difference difference) {
+        return "first at " + difference.firstTime() + ": " + difference.example();
     }
 
-    private static String millis(Duration time) {
-        return Ages.millis(time.toNanos() / 1e6) + " ms";
+    private static String formatMillis(Duration time) {
+        return TimeText.millis(time.toNanos() / 1e6) + " ms";
     }
 }

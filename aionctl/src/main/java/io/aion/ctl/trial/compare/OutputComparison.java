@@ -3,11 +3,11 @@ package io.aion.ctl.trial.compare;
 import io.aion.ctl.json.PlainValues;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.compare.Findings.Difference;
-import io.aion.ctl.trial.compare.Findings.Kind;
-import io.aion.ctl.trial.compare.Findings.Outputs;
-import io.aion.ctl.trial.compare.Findings.Type;
+import io.aion.ctl.trial.compare.Findings.DifferenceKind;
+import io.aion.ctl.trial.compare.Findings.OutputSummary;
+import io.aion.ctl.trial.compare.Findings.DifferenceType;
 import io.aion.ctl.trial.engine.OutputKanban;
-import io.aion.ctl.trial.engine.Values;
+import io.aion.ctl.trial.engine.MetadataValues;
 import io.aion.kanban.Kanban;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,53 +35,53 @@ final class OutputComparison {
     private static final int EXAMPLE_WIDTH = 100;
 
     /** The outputs of one event time that have no equal partner yet. */
-    private record UnpairedOutputs(List<OutputKanban> before, List<OutputKanban> after) {}
+    private record UnpairedOutputs(List<OutputKanban> recorded, List<OutputKanban> simulated) {}
 
     /** The output statistics of either the recording or the dry run. */
-    private static final class Side {
-        private final Map<String, Long> byKey = new TreeMap<>();
+    private static final class OutputStats {
+        private final Map<String, Long> countByKey = new TreeMap<>();
         private long count;
-        private Duration work = Duration.ZERO;
+        private Duration totalProcessingTime = Duration.ZERO;
 
         void add(OutputKanban kanban) {
-            byKey.merge(kanban.key(), 1L, Long::sum);
+            countByKey.merge(kanban.connectionKey(), 1L, Long::sum);
             count++;
-            work = work.plus(kanban.work());
+            totalProcessingTime = totalProcessingTime.plus(kanban.processingTime());
         }
 
-        Duration meanWork() {
-            return work.dividedBy(Math.max(1, count));
+        Duration meanProcessingTime() {
+            return totalProcessingTime.dividedBy(Math.max(1, count));
         }
     }
 
     private final Tolerance tolerance;
-    private final Predicate<OutputKanban> nearStart;
-    private final Predicate<OutputKanban> nearEnd;
+    private final Predicate<OutputKanban> isNearStart;
+    private final Predicate<OutputKanban> isNearEnd;
     private final BiConsumer<OutputKanban, Boolean> onSkipped;
     private final TreeMap<Instant, UnpairedOutputs> pending = new TreeMap<>();
-    private final Side before = new Side();
-    private final Side after = new Side();
-    private final Map<Kind, Difference> groups = new LinkedHashMap<>();
-    private final Map<Kind, Difference> rejected = new LinkedHashMap<>();
+    private final OutputStats recordedStats = new OutputStats();
+    private final OutputStats simulatedStats = new OutputStats();
+    private final Map<DifferenceKind, Difference> differenceGroups = new LinkedHashMap<>();
+    private final Map<DifferenceKind, Difference> rejectionGroups = new LinkedHashMap<>();
     private final Timeline timeline = new Timeline();
     private int pendingCount;
-    private long notCompared;
+    private long skippedCount;
 
     /**
      * Creates an empty comparison.
      *
-     * @param nearStart tests whether an output may depend on kanban before the time range
-     * @param nearEnd tests whether an output's partner may come after the time range
+     * @param isNearStart tests whether an output may depend on kanban before the time range
+     * @param isNearEnd tests whether an output's partner may come after the time range
      * @param onSkipped receives each unpaired output that is skipped for these reasons, and whether it was recorded
      */
     OutputComparison(
             Tolerance tolerance,
-            Predicate<OutputKanban> nearStart,
-            Predicate<OutputKanban> nearEnd,
+            Predicate<OutputKanban> isNearStart,
+            Predicate<OutputKanban> isNearEnd,
             BiConsumer<OutputKanban, Boolean> onSkipped) {
         this.tolerance = tolerance;
-        this.nearStart = nearStart;
-        this.nearEnd = nearEnd;
+        this.isNearStart = isNearStart;
+        this.isNearEnd = isNearEnd;
         this.onSkipped = onSkipped;
     }
 
@@ -92,127 +92,127 @@ final class OutputComparison {
      */
     void add(OutputKanban kanban, boolean isRecorded) {
         UnpairedOutputs unpaired =
-                pending.computeIfAbsent(kanban.time(), _ -> new UnpairedOutputs(new ArrayList<>(), new ArrayList<>()));
-        List<OutputKanban> others = isRecorded ? unpaired.after() : unpaired.before();
-        for (int i = 0; i < others.size(); i++) {
-            OutputKanban other = others.get(i);
-            if (other.key().equals(kanban.key())
-                    && tolerance.differences(kanban.kanban(), other.kanban()).isEmpty()) {
-                others.remove(i);
+                pending.computeIfAbsent(kanban.eventTime(), _ -> new UnpairedOutputs(new ArrayList<>(), new ArrayList<>()));
+        List<OutputKanban> candidates = isRecorded ? unpaired.simulated() : unpaired.recorded();
+        for (int i = 0; i < candidates.size(); i++) {
+            OutputKanban candidate = candidates.get(i);
+            if (candidate.connectionKey().equals(kanban.connectionKey())
+                    && tolerance.differingPaths(kanban.kanban(), candidate.kanban()).isEmpty()) {
+                candidates.remove(i);
                 pendingCount--;
-                before.add(isRecorded ? kanban : other);
-                after.add(isRecorded ? other : kanban);
+                recordedStats.add(isRecorded ? kanban : candidate);
+                simulatedStats.add(isRecorded ? candidate : kanban);
                 // The three counts are: unchanged, removed, added.
-                timeline.count(kanban.time(), 1, 0, 0);
-                if (unpaired.before().isEmpty() && unpaired.after().isEmpty()) {
-                    pending.remove(kanban.time());
+                timeline.add(kanban.eventTime(), 1, 0, 0);
+                if (unpaired.recorded().isEmpty() && unpaired.simulated().isEmpty()) {
+                    pending.remove(kanban.eventTime());
                 }
                 return;
             }
         }
-        (isRecorded ? unpaired.before() : unpaired.after()).add(kanban);
+        (isRecorded ? unpaired.recorded() : unpaired.simulated()).add(kanban);
         if (++pendingCount > MAX_PENDING) {
             compare(pending.pollFirstEntry().getValue());
         }
     }
 
     void addRejected(OutputKanban kanban, String reason) {
-        count(
-                rejected,
-                new Kind(Type.GIVEN_UP, reason),
-                kanban.time(),
+        addToGroup(
+                rejectionGroups,
+                new DifferenceKind(DifferenceType.GIVEN_UP, reason),
+                kanban.eventTime(),
                 preview(kanban.kanban().metadata()));
     }
 
     /** Evaluates the buffered outputs, and returns the result. */
-    Outputs finish() {
+    OutputSummary finish() {
         pending.values().forEach(this::compare);
         pending.clear();
-        SortedMap<String, Long> more = new TreeMap<>(after.byKey);
-        before.byKey.forEach((key, count) -> more.merge(key, -count, Long::sum));
+        SortedMap<String, Long> countChangeByKey = new TreeMap<>(simulatedStats.countByKey);
+        recordedStats.countByKey.forEach((key, count) -> countChangeByKey.merge(key, -count, Long::sum));
         // With only the default key, counts by key would merely repeat the totals.
-        boolean hasKeys = !more.keySet().equals(Set.of(Kanban.DEFAULT_KEY));
-        more.values().removeIf(count -> count == 0 || !hasKeys);
-        return new Outputs(
-                before.count,
-                after.count,
-                more,
-                List.copyOf(groups.values()),
-                List.copyOf(rejected.values()),
-                notCompared,
-                before.meanWork(),
-                after.meanWork(),
-                timeline.marks());
+        boolean hasCustomKeys = !countChangeByKey.keySet().equals(Set.of(Kanban.DEFAULT_KEY));
+        countChangeByKey.values().removeIf(count -> count == 0 || !hasCustomKeys);
+        return new OutputSummary(
+                recordedStats.count,
+                simulatedStats.count,
+                countChangeByKey,
+                List.copyOf(differenceGroups.values()),
+                List.copyOf(rejectionGroups.values()),
+                skippedCount,
+                recordedStats.meanProcessingTime(),
+                simulatedStats.meanProcessingTime(),
+                timeline.buckets());
     }
 
     /** Pairs the remaining outputs of one event time by position. Any surplus counts as missing or new. */
     private void compare(UnpairedOutputs unpaired) {
-        pendingCount -= unpaired.before().size() + unpaired.after().size();
-        for (int i = 0; i < Math.max(unpaired.before().size(), unpaired.after().size()); i++) {
+        pendingCount -= unpaired.recorded().size() + unpaired.simulated().size();
+        for (int i = 0; i < Math.max(unpaired.recorded().size(), unpaired.simulated().size()); i++) {
             OutputKanban recorded =
-                    i < unpaired.before().size() ? unpaired.before().get(i) : null;
+                    i < unpaired.recorded().size() ? unpaired.recorded().get(i) : null;
             OutputKanban simulated =
-                    i < unpaired.after().size() ? unpaired.after().get(i) : null;
+                    i < unpaired.simulated().size() ? unpaired.simulated().get(i) : null;
             if (recorded != null && simulated != null) {
                 compare(recorded, simulated);
             } else if (recorded != null) {
-                countUnpaired(recorded, before, Type.MISSING);
+                countUnpaired(recorded, recordedStats, DifferenceType.MISSING);
             } else if (simulated != null) {
-                countUnpaired(simulated, after, Type.NEW);
+                countUnpaired(simulated, simulatedStats, DifferenceType.NEW);
             }
         }
     }
 
     private void compare(OutputKanban recorded, OutputKanban simulated) {
-        if (nearStart.test(recorded)) {
-            notCompared++;
+        if (isNearStart.test(recorded)) {
+            skippedCount++;
             return;
         }
-        before.add(recorded);
-        after.add(simulated);
+        recordedStats.add(recorded);
+        simulatedStats.add(simulated);
         // A changed output counts as one removed and one added.
-        timeline.count(recorded.time(), 0, 1, 1);
-        if (!recorded.key().equals(simulated.key())) {
-            count(
-                    groups,
-                    new Kind(Type.KEY, simulated.key(), recorded.key()),
-                    recorded.time(),
+        timeline.add(recorded.eventTime(), 0, 1, 1);
+        if (!recorded.connectionKey().equals(simulated.connectionKey())) {
+            addToGroup(
+                    differenceGroups,
+                    new DifferenceKind(DifferenceType.KEY, simulated.connectionKey(), recorded.connectionKey()),
+                    recorded.eventTime(),
                     preview(simulated.kanban().metadata()));
         }
-        Map<String, @Nullable Object> old = Values.byPath(recorded.kanban().metadata());
-        Map<String, @Nullable Object> now = Values.byPath(simulated.kanban().metadata());
-        for (String path : tolerance.differences(recorded.kanban(), simulated.kanban())) {
-            String example = (old.containsKey(path) ? preview(old.get(path)) : "(none)") + " -> "
-                    + (now.containsKey(path) ? preview(now.get(path)) : "(none)");
-            count(groups, new Kind(Type.FIELD, path), recorded.time(), example);
+        Map<String, @Nullable Object> recordedValues = MetadataValues.flatten(recorded.kanban().metadata());
+        Map<String, @Nullable Object> simulatedValues = MetadataValues.flatten(simulated.kanban().metadata());
+        for (String path : tolerance.differingPaths(recorded.kanban(), simulated.kanban())) {
+            String example = (recordedValues.containsKey(path) ? preview(recordedValues.get(path)) : "(none)") + " -> "
+                    + (simulatedValues.containsKey(path) ? preview(simulatedValues.get(path)) : "(none)");
+            addToGroup(differenceGroups, new DifferenceKind(DifferenceType.FIELD, path), recorded.eventTime(), example);
         }
     }
 
-    private void countUnpaired(OutputKanban kanban, Side side, Type type) {
-        if (nearStart.test(kanban) || nearEnd.test(kanban)) {
-            onSkipped.accept(kanban, side == before);
-            notCompared++;
+    private void countUnpaired(OutputKanban kanban, OutputStats stats, DifferenceType type) {
+        if (isNearStart.test(kanban) || isNearEnd.test(kanban)) {
+            onSkipped.accept(kanban, stats == recordedStats);
+            skippedCount++;
             return;
         }
-        side.add(kanban);
-        timeline.count(kanban.time(), 0, side == before ? 1 : 0, side == after ? 1 : 0);
-        Kind kind = new Kind(type, kanban.key().equals(Kanban.DEFAULT_KEY) ? "" : kanban.key());
-        count(groups, kind, kanban.time(), preview(kanban.kanban().metadata()));
+        stats.add(kanban);
+        timeline.add(kanban.eventTime(), 0, stats == recordedStats ? 1 : 0, stats == simulatedStats ? 1 : 0);
+        DifferenceKind kind = new DifferenceKind(type, kanban.connectionKey().equals(Kanban.DEFAULT_KEY) ? "" : kanban.connectionKey());
+        addToGroup(differenceGroups, kind, kanban.eventTime(), preview(kanban.kanban().metadata()));
     }
 
     /**
      * Counts a difference in the group for its kind. A group keeps its first example. Once there are
      * {@link #MAX_GROUPS} groups, new kinds count as {@code OTHER}.
      */
-    static void count(Map<Kind, Difference> into, Kind wanted, Instant time, String example) {
-        Kind kind = into.size() < MAX_GROUPS || into.containsKey(wanted) ? wanted : new Kind(Type.OTHER, "");
-        into.merge(
+    static void addToGroup(Map<DifferenceKind, Difference> groups, DifferenceKind actualKind, Instant time, String example) {
+        DifferenceKind kind = groups.size() < MAX_GROUPS || groups.containsKey(actualKind) ? actualKind : new DifferenceKind(DifferenceType.OTHER, "");
+        groups.merge(
                 kind,
                 new Difference(kind, 1, time, example),
-                (first, _) -> new Difference(kind, first.count() + 1, first.first(), first.example()));
+                (group, _) -> new Difference(kind, group.count() + 1, group.firstTime(), group.example()));
     }
 
     static String preview(@Nullable Object value) {
-        return Table.cut(PlainValues.line(value), EXAMPLE_WIDTH);
+        return Table.truncate(PlainValues.toCompactJson(value), EXAMPLE_WIDTH);
     }
 }

@@ -1,8 +1,8 @@
 package io.aion.ctl.trial.compare;
 
 import io.aion.ctl.trial.compare.Findings.Difference;
-import io.aion.ctl.trial.compare.Findings.Kind;
-import io.aion.ctl.trial.compare.Findings.Type;
+import io.aion.ctl.trial.compare.Findings.DifferenceKind;
+import io.aion.ctl.trial.compare.Findings.DifferenceType;
 import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.ctl.trial.engine.Placeholders;
 import java.util.LinkedHashMap;
@@ -16,36 +16,36 @@ import java.util.Map;
  */
 final class PlaceholderComparison {
 
-    private final Placeholders before;
-    private final Placeholders after;
-    private final Map<Kind, Difference> rejections = new LinkedHashMap<>();
-    private long rejectedBefore;
+    private final Placeholders oldPlaceholders;
+    private final Placeholders newPlaceholders;
+    private final Map<DifferenceKind, Difference> simulatedRejections = new LinkedHashMap<>();
+    private long recordedRejectionCount;
 
-    PlaceholderComparison(Placeholders before, Placeholders after) {
-        this.before = before;
-        this.after = after;
+    PlaceholderComparison(Placeholders oldPlaceholders, Placeholders newPlaceholders) {
+        this.oldPlaceholders = oldPlaceholders;
+        this.newPlaceholders = newPlaceholders;
     }
 
     void addRecorded(OutputKanban kanban) {
-        if (before.rejectionReason(kanban.kanban()).isPresent()) {
-            rejectedBefore++;
+        if (oldPlaceholders.rejectionReason(kanban.kanban()).isPresent()) {
+            recordedRejectionCount++;
         }
     }
 
     void addSimulated(OutputKanban kanban) {
-        after.rejectionReason(kanban.kanban())
-                .ifPresent(reason -> OutputComparison.count(
-                        rejections,
-                        new Kind(Type.GIVEN_UP, reason),
-                        kanban.time(),
+        newPlaceholders.rejectionReason(kanban.kanban())
+                .ifPresent(reason -> OutputComparison.addToGroup(
+                        simulatedRejections,
+                        new DifferenceKind(DifferenceType.GIVEN_UP, reason),
+                        kanban.eventTime(),
                         OutputComparison.preview(kanban.kanban().metadata())));
     }
 
-    long rejectedBefore() {
-        return rejectedBefore;
+    long recordedRejectionCount() {
+        return recordedRejectionCount;
     }
 
-    List<Difference> rejections() {
-        return List.copyOf(rejections.values());
+    List<Difference> simulatedRejections() {
+        return List.copyOf(simulatedRejections.values());
     }
 }

@@ -11,49 +11,49 @@ import java.util.TreeMap;
  */
 public final class Timeline {
 
-    private static final int MAX_MARKS = 200;
+    private static final int MAX_BUCKETS = 200;
 
     /**
      * One bucket. A changed output counts as both removed and added.
      *
-     * @param first the event time of the earliest output
-     * @param last the event time of the latest output
-     * @param same the number of outputs that are equal in the recording and the dry run
-     * @param gone the number of outputs that only the recording has
+     * @param firstTime the event time of the earliest output
+     * @param lastTime the event time of the latest output
+     * @param unchanged the number of outputs that are equal in the recording and the dry run
+     * @param removed the number of outputs that only the recording has
      * @param added the number of outputs that only the dry run has
      */
-    public record Mark(Instant first, Instant last, long same, long gone, long added) {
-        private Mark plus(Mark other) {
-            return new Mark(
-                    first.isBefore(other.first) ? first : other.first,
-                    last.isAfter(other.last) ? last : other.last,
-                    same + other.same,
-                    gone + other.gone,
+    public record TimeBucket(Instant firstTime, Instant lastTime, long unchanged, long removed, long added) {
+        private TimeBucket plus(TimeBucket other) {
+            return new TimeBucket(
+                    firstTime.isBefore(other.firstTime) ? firstTime : other.firstTime,
+                    lastTime.isAfter(other.lastTime) ? lastTime : other.lastTime,
+                    unchanged + other.unchanged,
+                    removed + other.removed,
                     added + other.added);
         }
     }
 
-    private Map<Long, Mark> marks = new TreeMap<>();
-    private long stepMillis = 1;
+    private Map<Long, TimeBucket> buckets = new TreeMap<>();
+    private long bucketWidthMillis = 1;
 
     Timeline() {}
 
-    void count(Instant time, long same, long gone, long added) {
-        put(new Mark(time, time, same, gone, added));
-        while (marks.size() > MAX_MARKS) {
-            List<Mark> finer = marks();
-            marks = new TreeMap<>();
-            stepMillis *= 2;
-            finer.forEach(this::put);
+    void add(Instant time, long unchanged, long removed, long added) {
+        merge(new TimeBucket(time, time, unchanged, removed, added));
+        while (buckets.size() > MAX_BUCKETS) {
+            List<TimeBucket> narrowBuckets = buckets();
+            buckets = new TreeMap<>();
+            bucketWidthMillis *= 2;
+            narrowBuckets.forEach(this::merge);
         }
     }
 
     /** Returns the buckets, oldest first. */
-    List<Mark> marks() {
-        return List.copyOf(marks.values());
+    List<TimeBucket> buckets() {
+        return List.copyOf(buckets.values());
     }
 
-    private void put(Mark mark) {
-        marks.merge(mark.first().toEpochMilli() / stepMillis, mark, Mark::plus);
+    private void merge(TimeBucket bucket) {
+        buckets.merge(bucket.firstTime().toEpochMilli() / bucketWidthMillis, bucket, TimeBucket::plus);
     }
 }

@@ -1,6 +1,6 @@
 package io.aion.ctl.trial.compare;
 
-import io.aion.ctl.trial.engine.Values;
+import io.aion.ctl.trial.engine.MetadataValues;
 import io.aion.kanban.Kanban;
 import java.math.BigDecimal;
 import java.util.LinkedHashSet;
@@ -12,24 +12,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Defines which differences to ignore when comparing the metadata of two kanban.
  *
- * @param ignored the paths of the fields to ignore, including their nested fields
- * @param numbers the amount by which two numbers may differ
+ * @param ignoredPaths the paths of the fields to ignore, including their nested fields
+ * @param maxNumberDifference the amount by which two numbers may differ
  */
-public record Tolerance(List<String> ignored, BigDecimal numbers) {
+public record Tolerance(List<String> ignoredPaths, BigDecimal maxNumberDifference) {
 
     /** Returns the paths of the fields that differ. */
-    List<String> differences(Kanban one, Kanban other) {
-        if (one.metadata().equals(other.metadata())) {
+    List<String> differingPaths(Kanban first, Kanban second) {
+        if (first.metadata().equals(second.metadata())) {
             return List.of();
         }
-        Map<String, @Nullable Object> before = Values.byPath(one.metadata());
-        Map<String, @Nullable Object> after = Values.byPath(other.metadata());
-        Set<String> paths = new LinkedHashSet<>(before.keySet());
-        paths.addAll(after.keySet());
+        Map<String, @Nullable Object> firstValues = MetadataValues.flatten(first.metadata());
+        Map<String, @Nullable Object> secondValues = MetadataValues.flatten(second.metadata());
+        Set<String> paths = new LinkedHashSet<>(firstValues.keySet());
+        paths.addAll(secondValues.keySet());
         return paths.stream()
-                .filter(path -> before.containsKey(path) != after.containsKey(path)
-                        || !Values.same(before.get(path), after.get(path), numbers))
-                .filter(path -> ignored.stream().noneMatch(field -> path.equals(field) || path.startsWith(field + ".")))
+                .filter(path -> firstValues.containsKey(path) != secondValues.containsKey(path)
+                        || !MetadataValues.areEqual(firstValues.get(path), secondValues.get(path), maxNumberDifference))
+                .filter(path -> ignoredPaths.stream().noneMatch(field -> path.equals(field) || path.startsWith(field + ".")))
                 .toList();
     }
 }

@@ -1,10 +1,10 @@
 package io.aion.ctl.trial.compare;
 
 /** A microservice for which a dry run is inconclusive. */
-public record UntriedService(String name, Reason reason) {
+public record UntriedService(String name, UntriedReason reason) {
 
     /** Why the result is inconclusive. The web page has its own text for each reason. */
-    public enum Reason {
+    public enum UntriedReason {
         READY_MADE("it has changed, and no trial runs this ready-made"),
         SOURCE("it has changed, and the log does not have what a source reads"),
         PROGRAM("it has changed, and was not allowed to run"),
@@ -14,7 +14,7 @@ public record UntriedService(String name, Reason reason) {
 
         private final String text;
 
-        Reason(String text) {
+        UntriedReason(String text) {
             this.text = text;
         }
 

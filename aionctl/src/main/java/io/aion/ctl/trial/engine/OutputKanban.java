@@ -11,25 +11,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * An output kanban of a microservice: specified by a test, recorded, or produced by a {@link Stage}.
  *
- * @param time the event time, which rules use
- * @param at the send time, which determines the order of delivery
- * @param receiver a target that overrides {@code nextService}, named as in {@link Wiring#receivers}, or empty
- * @param work the handler's processing time, or zero if unknown
+ * @param eventTime the event time, which rules use
+ * @param sentAt the send time, which determines the order of delivery
+ * @param receiverOverride a target that overrides {@code nextService}, named as in {@link Wiring#receivers}, or empty
+ * @param processingTime the handler's processing time, or zero if unknown
  * @param parent the input from which a stage produced this kanban; null for injected kanban and timer outputs
  */
 public record OutputKanban(
         Instance sender,
         String id,
         String flow,
-        Instant time,
-        Instant at,
+        Instant eventTime,
+        Instant sentAt,
         Kanban kanban,
-        String receiver,
-        Duration work,
+        String receiverOverride,
+        Duration processingTime,
         @Nullable OutputKanban parent) {
 
     /** Returns the connection key, which is never empty. */
-    public String key() {
+    public String connectionKey() {
         return kanban.routingConnectionKey();
     }
 
@@ -39,25 +39,25 @@ public record OutputKanban(
      * logger's file, the send time decides.
      */
     public boolean isSince(Instant from) {
-        return !time.isBefore(from)
-                || (!at.isBefore(from) && time.plusSeconds(30).isBefore(at));
+        return !eventTime.isBefore(from)
+                || (!sentAt.isBefore(from) && eventTime.plusSeconds(30).isBefore(sentAt));
     }
 
     /** Returns a copy with different content. */
-    public OutputKanban withKanban(Kanban other) {
-        return new OutputKanban(sender, id, flow, time, at, other, receiver, work, parent);
+    public OutputKanban withKanban(Kanban newKanban) {
+        return new OutputKanban(sender, id, flow, eventTime, sentAt, newKanban, receiverOverride, processingTime, parent);
     }
 
     /** Returns a copy with a different sender. */
-    public OutputKanban withSender(Instance other) {
-        return new OutputKanban(other, id, flow, time, at, kanban, receiver, work, parent);
+    public OutputKanban withSender(Instance newSender) {
+        return new OutputKanban(newSender, id, flow, eventTime, sentAt, kanban, receiverOverride, processingTime, parent);
     }
 
     /** Formats the route so far, such as {@code press -> too-high -(raised)->}. Connection keys are in parentheses. */
-    public String route() {
+    public String formatRoute() {
         Deque<String> steps = new ArrayDeque<>();
         for (OutputKanban step = this; step != null; step = step.parent) {
-            String arrow = step.key().equals(Kanban.DEFAULT_KEY) ? " ->" : " -(" + step.key() + ")->";
+            String arrow = step.connectionKey().equals(Kanban.DEFAULT_KEY) ? " ->" : " -(" + step.connectionKey() + ")->";
             steps.addFirst(step.sender.service() + arrow);
         }
         return String.join(" ", steps).strip();

@@ -28,109 +28,109 @@ public final class Pipeline {
     /** Receives the events of a pipeline. */
     public interface Observer {
         /** Called when a kanban is routed to a microservice, whether or not that microservice runs here. */
-        void received(Instance receiver, OutputKanban kanban);
+        void onReceived(Instance receiver, OutputKanban kanban);
 
         /** Called when a microservice that runs here produces an output. */
-        default void finished(OutputKanban kanban) {}
+        default void onOutput(OutputKanban kanban) {}
 
         /** Called when a kanban would be parked: a microservice rejects it, or no route matches an output's key. */
-        void parked(String service, OutputKanban kanban, String reason);
+        void onParked(String service, OutputKanban kanban, String reason);
     }
 
-    private record StageQueue(Stage stage, List<OutputKanban> waiting) {}
+    private record StageQueue(Stage stage, List<OutputKanban> pending) {}
 
     private final Wiring wiring;
     private final Observer observer;
-    private final Map<Instance, StageQueue> running = new LinkedHashMap<>();
+    private final Map<Instance, StageQueue> stageQueues = new LinkedHashMap<>();
     private final boolean hasLoop;
-    private final StartState start;
+    private final StartState startState;
     private boolean started;
-    private int batchCount;
+    private int kanbanInBatch;
 
     /**
      * Creates the stages without running them.
      *
-     * @param runs the names of the microservices that run; deliveries to others are only observed
-     * @param start the initial state of the rules
-     * @param stages creates the stage for an instance of a microservice that is not a rule
+     * @param runningServices the names of the microservices that run; deliveries to others are only observed
+     * @param startState the initial state of the rules
+     * @param stageFactory creates the stage for an instance of a microservice that is not a rule
      */
     public Pipeline(
             Wiring wiring,
-            Set<String> runs,
-            StartState start,
-            BiFunction<Microservice, Integer, Stage> stages,
+            Set<String> runningServices,
+            StartState startState,
+            BiFunction<Microservice, Integer, Stage> stageFactory,
             Observer observer) {
         this.wiring = wiring;
         this.observer = observer;
-        this.start = start;
-        for (String name : wiring.sendersFirst()) {
-            if (runs.contains(name) && wiring.services().get(name) instanceof Microservice service) {
+        this.startState = startState;
+        for (String name : wiring.topologicalOrder()) {
+            if (runningServices.contains(name) && wiring.services().get(name) instanceof Microservice service) {
                 for (int number = 1; number <= service.scale(); number++) {
                     Instance instance = new Instance(name, number);
                     Stage stage = service.isRule()
                             ? new RuleStage(
                                     instance,
                                     wiring.rule(name),
-                                    start.stateOf(service, number).entries(),
-                                    upstreamRules(name, runs))
-                            : stages.apply(service, number);
-                    running.put(instance, new StageQueue(stage, new ArrayList<>()));
+                                    startState.stateOf(service, number).entries(),
+                                    upstreamRules(name, runningServices))
+                            : stageFactory.apply(service, number);
+                    stageQueues.put(instance, new StageQueue(stage, new ArrayList<>()));
                 }
             }
         }
-        hasLoop = runs.stream()
+        hasLoop = runningServices.stream()
                 .anyMatch(
-                        name -> wiring.downstream(Set.of(name), runs::contains).contains(name));
+                        name -> wiring.downstream(Set.of(name), runningServices::contains).contains(name));
     }
 
     /**
      * Starts the rules at the time of their initial state, or at the given time if there is no such state. The first
      * {@link #feed} calls this method, and later calls have no effect.
      */
-    public void begin(Instant time) {
+    public void start(Instant time) {
         if (!started) {
             started = true;
-            run(start.rules().isEmpty() ? time : start.at(), false);
+            runBatch(startState.rules().isEmpty() ? time : startState.takenAt(), false);
         }
     }
 
     /**
-     * Injects an output of a microservice that does not run here. Calls must be ordered by {@link OutputKanban#at}.
+     * Injects an output of a microservice that does not run here. Calls must be ordered by {@link OutputKanban#sentAt}.
      *
      * @return whether this call has completed the processing of all earlier kanban
      */
     public boolean feed(OutputKanban kanban) {
-        begin(kanban.at());
-        boolean full = batchCount == BATCH_SIZE;
-        if (full) {
-            run(kanban.at(), false);
+        start(kanban.sentAt());
+        boolean isBatchFull = kanbanInBatch == BATCH_SIZE;
+        if (isBatchFull) {
+            runBatch(kanban.sentAt(), false);
         }
-        batchCount++;
+        kanbanInBatch++;
         route(kanban);
-        return full;
+        return isBatchFull;
     }
 
     /** Processes the remaining kanban, and advances the time to {@code until}. No kanban may be injected afterwards. */
     public void finish(Instant until) {
         // Empty the loops first, because a stage's final call stops its program.
         if (hasLoop) {
-            run(until, false);
+            runBatch(until, false);
         }
-        run(until, true);
+        runBatch(until, true);
     }
 
     /**
      * Returns the rules upstream of the named rule. Omits rules that are in a loop with the named rule, because they
      * would wait for each other.
      */
-    private List<RuleStage> upstreamRules(String name, Set<String> runs) {
-        Set<String> before = wiring.upstream(Set.of(name), runs::contains);
-        Set<String> after = wiring.downstream(Set.of(name), runs::contains);
+    private List<RuleStage> upstreamRules(String name, Set<String> runningServices) {
+        Set<String> upstream = wiring.upstream(Set.of(name), runningServices::contains);
+        Set<String> downstream = wiring.downstream(Set.of(name), runningServices::contains);
         List<RuleStage> rules = new ArrayList<>();
-        running.forEach((instance, queue) -> {
+        stageQueues.forEach((instance, queue) -> {
             if (queue.stage() instanceof RuleStage rule
-                    && before.contains(instance.service())
-                    && !after.contains(instance.service())) {
+                    && upstream.contains(instance.service())
+                    && !downstream.contains(instance.service())) {
                 rules.add(rule);
             }
         });
@@ -140,38 +140,38 @@ public final class Pipeline {
     /**
      * Lets each stage handle its queue, senders first, and repeats this until all queues are empty.
      *
-     * @param last whether this is the final batch, after which the stages stop
+     * @param isLast whether this is the final batch, after which the stages stop
      */
-    private void run(Instant until, boolean last) {
-        batchCount = 0;
+    private void runBatch(Instant until, boolean isLast) {
+        kanbanInBatch = 0;
         int rounds = 0;
         do {
             if (++rounds > MAX_ROUNDS) {
                 throw CommandFailedException.failed(
                         "a kanban went round a loop " + MAX_ROUNDS + " times; give it a way out");
             }
-            running.forEach((instance, queue) -> {
-                List<OutputKanban> kanban = new ArrayList<>(queue.waiting());
-                queue.waiting().clear();
-                kanban.sort(Comparator.comparing(OutputKanban::at));
-                queue.stage().handle(kanban, until, last, results(instance.service()));
+            stageQueues.forEach((instance, queue) -> {
+                List<OutputKanban> batch = new ArrayList<>(queue.pending());
+                queue.pending().clear();
+                batch.sort(Comparator.comparing(OutputKanban::sentAt));
+                queue.stage().handle(batch, until, isLast, listenerFor(instance.service()));
             });
-        } while (running.values().stream().anyMatch(queue -> !queue.waiting().isEmpty()));
+        } while (stageQueues.values().stream().anyMatch(queue -> !queue.pending().isEmpty()));
     }
 
-    private Stage.Results results(String service) {
-        return new Stage.Results() {
+    private Stage.OutputListener listenerFor(String service) {
+        return new Stage.OutputListener() {
             @Override
-            public void finished(OutputKanban output) {
-                observer.finished(output);
+            public void onOutput(OutputKanban output) {
+                observer.onOutput(output);
                 if (!route(output) && !wiring.endsFlow(output)) {
-                    observer.parked(service, output, "no next service for the key '" + output.key() + "'");
+                    observer.onParked(service, output, "no next service for the key '" + output.connectionKey() + "'");
                 }
             }
 
             @Override
-            public void rejected(OutputKanban kanban, String reason) {
-                observer.parked(service, kanban, reason);
+            public void onRejected(OutputKanban kanban, String reason) {
+                observer.onParked(service, kanban, reason);
             }
         };
     }
@@ -180,12 +180,12 @@ public final class Pipeline {
     private boolean route(OutputKanban kanban) {
         List<Instance> receivers = wiring.receivers(kanban);
         for (Instance receiver : receivers) {
-            observer.received(receiver, kanban);
+            observer.onReceived(receiver, kanban);
             // Queue a kanban unless the receiver's initial state already includes it. That state can include only
             // injected kanban, whose sender does not run here.
-            if (running.get(receiver) instanceof StageQueue queue
-                    && (running.containsKey(kanban.sender()) || !start.includes(receiver, kanban))) {
-                queue.waiting().add(kanban);
+            if (stageQueues.get(receiver) instanceof StageQueue queue
+                    && (stageQueues.containsKey(kanban.sender()) || !startState.includes(receiver, kanban))) {
+                queue.pending().add(kanban);
             }
         }
         return !receivers.isEmpty();

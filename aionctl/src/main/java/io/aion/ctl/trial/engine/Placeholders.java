@@ -13,15 +13,15 @@ import java.util.regex.Pattern;
  * The metadata fields that the placeholders in a built-in connector's settings require. A dry run uses them to predict
  * which kanban the connector would reject, without running it.
  *
- * @param fields maps each field's path to the path of a setting that uses it
+ * @param requiredFields maps each field's path to the path of a setting that uses it
  */
-public record Placeholders(Map<String, String> fields) {
+public record Placeholders(Map<String, String> requiredFields) {
 
     /**
      * Matches a placeholder for a required metadata field, such as <code>{machine.name}</code>. Does not match built-in
      * values, optional fields, secrets, GUIDs, JSON or SQL arrays.
      */
-    private static final Pattern REQUIRED =
+    private static final Pattern REQUIRED_PLACEHOLDER =
             Pattern.compile("(?U)(?<!\\$)\\{(?!\\p{XDigit}{8}-)([^\\W\\d][^{}\"\\n?,:]*)}");
 
     /**
@@ -35,14 +35,14 @@ public record Placeholders(Map<String, String> fields) {
                 .filter(service -> service.readyMadeProgram().isPresent())
                 .flatMap(Microservice::readyMade)
                 .ifPresent(connector -> {
-                    List<?> templated =
+                    List<?> templatedSettings =
                             ReadyMadeCatalog.schema(connector.name()).get("withPlaceholders") instanceof List<?> list
                                     ? list
                                     : List.of();
                     connector.values().forEach((path, text) -> {
                         // The schema lists top-level settings, so compare the first segment of the path.
-                        if (templated.contains(path.replaceFirst("\\..*", ""))) {
-                            REQUIRED.matcher(text).results().forEach(found -> fields.putIfAbsent(found.group(1), path));
+                        if (templatedSettings.contains(path.replaceFirst("\\..*", ""))) {
+                            REQUIRED_PLACEHOLDER.matcher(text).results().forEach(match -> fields.putIfAbsent(match.group(1), path));
                         }
                     });
                 });
@@ -51,8 +51,8 @@ public record Placeholders(Map<String, String> fields) {
 
     /** Returns the reason why the connector would reject the kanban, or empty if no field is missing. */
     public Optional<String> rejectionReason(Kanban kanban) {
-        return fields.entrySet().stream()
-                .filter(field -> !has(kanban.metadata(), field.getKey()))
+        return requiredFields.entrySet().stream()
+                .filter(field -> !hasField(kanban.metadata(), field.getKey()))
                 .findFirst()
                 .map(field -> "the metadata has no field '" + field.getKey() + "' (in '" + field.getValue() + "')");
     }
@@ -61,21 +61,21 @@ public record Placeholders(Map<String, String> fields) {
      * Returns whether the metadata has the path as a literal key, or as a nested value. A nested path can be written as
      * {@code rows.0.id} or {@code rows[0].id}.
      */
-    private static boolean has(Map<String, ?> metadata, String path) {
+    private static boolean hasField(Map<String, ?> metadata, String path) {
         return metadata.containsKey(path)
-                || leadsToValue(metadata, path)
-                || leadsToValue(metadata, path.replaceAll("\\[(\\d+)]", ".$1"));
+                || hasNestedValue(metadata, path)
+                || hasNestedValue(metadata, path.replaceAll("\\[(\\d+)]", ".$1"));
     }
 
-    private static boolean leadsToValue(Map<String, ?> metadata, String path) {
+    private static boolean hasNestedValue(Map<String, ?> metadata, String path) {
         Object value = metadata;
-        for (String step : path.split("\\.", -1)) {
-            if (value instanceof Map<?, ?> map && map.containsKey(step)) {
-                value = map.get(step);
+        for (String segment : path.split("\\.", -1)) {
+            if (value instanceof Map<?, ?> map && map.containsKey(segment)) {
+                value = map.get(segment);
             } else if (value instanceof List<?> list
-                    && step.matches("[0-9]{1,9}")
-                    && Integer.parseInt(step) < list.size()) {
-                value = list.get(Integer.parseInt(step));
+                    && segment.matches("[0-9]{1,9}")
+                    && Integer.parseInt(segment) < list.size()) {
+                value = list.get(Integer.parseInt(segment));
             } else {
                 return false;
             }

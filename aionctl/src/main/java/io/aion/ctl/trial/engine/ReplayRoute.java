@@ -14,9 +14,9 @@ import java.util.function.Predicate;
  * The route of a replay, which sends logged kanban (messages) again to chosen live microservices, the targets.
  *
  * @param sources the microservices whose recorded outputs are replayed, in pipeline order
- * @param runs the rules and programs between sources and targets, which run as separate copies
+ * @param intermediates the rules and programs between sources and targets, which run as separate copies
  */
-public record ReplayRoute(List<String> sources, List<String> runs) {
+public record ReplayRoute(List<String> sources, List<String> intermediates) {
 
     /**
      * Finds the route to the targets.
@@ -31,11 +31,11 @@ public record ReplayRoute(List<String> sources, List<String> runs) {
                 && !wiring.senders(name).isEmpty();
         Set<String> upstream = new HashSet<>(wiring.upstream(targets, isIntermediate));
         upstream.removeAll(targets);
-        List<String> all =
-                wiring.sendersFirst().stream().filter(upstream::contains).toList();
+        List<String> upstreamInOrder =
+                wiring.topologicalOrder().stream().filter(upstream::contains).toList();
         return new ReplayRoute(
-                all.stream().filter(isIntermediate.negate()).toList(),
-                all.stream().filter(isIntermediate).toList());
+                upstreamInOrder.stream().filter(isIntermediate.negate()).toList(),
+                upstreamInOrder.stream().filter(isIntermediate).toList());
     }
 
     /**
@@ -43,8 +43,8 @@ public record ReplayRoute(List<String> sources, List<String> runs) {
      * values from earlier inputs. Such values may be older than the log, so only a snapshot of the rule's state can
      * restore them.
      */
-    public void requireNoKeptFields(Wiring wiring) {
-        for (String name : runs) {
+    public void requireNoRememberedFields(Wiring wiring) {
+        for (String name : intermediates) {
             if (wiring.keepsState(name)
                     && wiring.file().microservice(name).orElseThrow().has(Trait.HANDS_ON_EACH)) {
                 throw CommandFailedException.refused("nothing was sent: without the fields that " + name
@@ -56,9 +56,9 @@ public record ReplayRoute(List<String> sources, List<String> runs) {
     /**
      * Returns a warning about what happens when a target handles the same kanban a second time.
      *
-     * @param untilNow whether the time range ends with the newest kanban
+     * @param endsNow whether the time range ends with the newest kanban
      */
-    public static String effectOn(Microservice target, boolean untilNow) {
+    public static String warningFor(Microservice target, boolean endsNow) {
         Map<String, Object> settings =
                 target.readyMade().map(ReadyMade::settings).orElse(Map.of());
         if (!target.has(Trait.WRITES_ROWS) || !settings.containsKey("table")) {
@@ -69,7 +69,7 @@ public record ReplayRoute(List<String> sources, List<String> runs) {
                     + " already has will be there twice. Delete the rows of this span first.";
         }
         return target.name() + " replaces the rows with the same " + settings.get("key") + ". If a kanban "
-                + (untilNow ? "writes such a row during the replay" : "after --until has written such a row")
+                + (endsNow ? "writes such a row during the replay" : "after --until has written such a row")
                 + ", an old value replaces that newer one.";
     }
 
@@ -77,16 +77,16 @@ public record ReplayRoute(List<String> sources, List<String> runs) {
         String name = target.name();
         // A target is the live microservice, so its outputs really reach its receivers. "_ -> false" selects only
         // direct receivers.
-        Set<String> next = wiring.downstream(Set.of(name), _ -> false);
-        next.removeAll(targets);
+        Set<String> receivers = wiring.downstream(Set.of(name), _ -> false);
+        receivers.removeAll(targets);
         if (target.readyMade()
                 .filter(connector ->
                         connector.has(Trait.REACHES_MACHINE) || connector.name().equals("lines"))
                 .isPresent()) {
             throw CommandFailedException.refused(name + " writes to a machine, which a replay never does");
         }
-        if (!next.isEmpty()) {
-            throw CommandFailedException.refused(name + " would hand the kanban on to " + String.join(", ", next)
+        if (!receivers.isEmpty()) {
+            throw CommandFailedException.refused(name + " would hand the kanban on to " + String.join(", ", receivers)
                     + "; name only the microservices at the end of the way, and the replay runs its own copy of the rules and programs before them."
                     + " If " + name + " must handle them for real too, name it and all that follow it");
         }

@@ -29,87 +29,87 @@ import org.jspecify.annotations.Nullable;
 final class RuleStage implements Stage {
 
     /** As in production, timers fire this much later, to allow for kanban that are still in transit. */
-    private static final long SLACK_MILLIS = 1_000;
+    private static final long TIMER_GRACE_MILLIS = 1_000;
 
     private final Instance instance;
     private final Rule rule;
-    private final Map<String, StateEntry> entries;
+    private final Map<String, StateEntry> initialState;
 
     /**
      * Maps a simulated time to the end times of the windows that were open from then on, in epoch milliseconds.
      * Downstream rules need this history, because they process a batch only after this rule has finished it.
      */
-    private final NavigableMap<Long, NavigableSet<Long>> windowEnds = new TreeMap<>();
+    private final NavigableMap<Long, NavigableSet<Long>> windowEndHistory = new TreeMap<>();
 
-    private @Nullable RuleRun run;
-    private long now;
+    private @Nullable RuleRun ruleRun;
+    private long nowMillis;
 
     /**
      * Creates a stage whose clock starts with the first call of {@link #handle}.
      *
-     * @param entries the rule's initial state
+     * @param initialState the rule's initial state
      * @param upstream the upstream rules, for whose open windows this rule waits
      */
-    RuleStage(Instance instance, Rule rule, Map<String, StateEntry> entries, List<RuleStage> upstream) {
-        this.entries = entries;
+    RuleStage(Instance instance, Rule rule, Map<String, StateEntry> initialState, List<RuleStage> upstream) {
+        this.initialState = initialState;
         this.instance = instance;
         this.rule = rule.withUpstream(
-                (from, until) -> upstream.stream().anyMatch(one -> one.hadOpenWindow(from, until, now)));
+                (from, until) -> upstream.stream().anyMatch(stage -> stage.hadOpenWindow(from, until, nowMillis)));
     }
 
     @Override
-    public void handle(List<OutputKanban> kanban, Instant until, boolean last, Results results) {
-        if (run == null) {
-            now = until.toEpochMilli();
-            run = new RuleRun(rule, entries, now);
+    public void handle(List<OutputKanban> batch, Instant until, boolean isLast, OutputListener listener) {
+        if (ruleRun == null) {
+            nowMillis = until.toEpochMilli();
+            ruleRun = new RuleRun(rule, initialState, nowMillis);
         }
         // Drop the history of earlier batches, except for the last entry before now.
-        windowEnds
-                .headMap(Objects.requireNonNullElse(windowEnds.lowerKey(now), now))
+        windowEndHistory
+                .headMap(Objects.requireNonNullElse(windowEndHistory.lowerKey(nowMillis), nowMillis))
                 .clear();
         recordWindowEnds();
-        for (OutputKanban input : kanban) {
-            advance(run, input.at(), SLACK_MILLIS, results);
+        for (OutputKanban input : batch) {
+            advance(ruleRun, input.sentAt(), TIMER_GRACE_MILLIS, listener);
             try {
                 emit(
-                        run.receive(
+                        ruleRun.receive(
                                 new RuleInput(
                                         input.kanban(),
                                         input.sender().service(),
-                                        input.time().toEpochMilli(),
-                                        input.at().toEpochMilli()),
-                                now),
+                                        input.eventTime().toEpochMilli(),
+                                        input.sentAt().toEpochMilli()),
+                                nowMillis),
                         input,
-                        results);
+                        listener);
             } catch (RuleRefusalException e) {
-                results.rejected(input, e.reason());
+                listener.onRejected(input, e.reason());
             }
         }
-        advance(run, until, last ? 0 : SLACK_MILLIS, results);
+        advance(ruleRun, until, isLast ? 0 : TIMER_GRACE_MILLIS, listener);
     }
 
     /**
      * Advances the clock from timer to timer, because a {@code schedule} rule would treat one large jump as downtime.
      */
-    private void advance(RuleRun running, Instant until, long slack, Results results) {
-        long end = until.toEpochMilli();
-        while (running.nextTime().orElse(Long.MAX_VALUE) <= end - slack) {
-            now = Math.max(now, running.nextTime().orElseThrow());
-            emit(running.advance(now), null, results);
+    private void advance(RuleRun activeRun, Instant until, long graceMillis, OutputListener listener) {
+        long untilMillis = until.toEpochMilli();
+        while (activeRun.nextTime().orElse(Long.MAX_VALUE) <= untilMillis - graceMillis) {
+            nowMillis = Math.max(nowMillis, activeRun.nextTime().orElseThrow());
+            emit(activeRun.advance(nowMillis), null, listener);
         }
-        now = Math.max(now, end);
+        nowMillis = Math.max(nowMillis, untilMillis);
     }
 
-    /** Returns whether a window that ends between {@code from} and {@code until} was open just before {@code at}. */
-    private boolean hadOpenWindow(long from, long until, long at) {
-        Map.Entry<Long, NavigableSet<Long>> snapshot = windowEnds.lowerEntry(at);
-        return snapshot != null && snapshot.getValue().ceiling(from) instanceof Long end && end <= until;
+    /** Returns whether a window that ends between {@code fromMillis} and {@code untilMillis} was open just before {@code timeMillis}. */
+    private boolean hadOpenWindow(long fromMillis, long untilMillis, long timeMillis) {
+        Map.Entry<Long, NavigableSet<Long>> snapshot = windowEndHistory.lowerEntry(timeMillis);
+        return snapshot != null && snapshot.getValue().ceiling(fromMillis) instanceof Long end && end <= untilMillis;
     }
 
     private void recordWindowEnds() {
-        NavigableSet<Long> ends = Objects.requireNonNull(run).windowEnds();
-        if (windowEnds.isEmpty() || !windowEnds.sequencedValues().getLast().equals(ends)) {
-            windowEnds.put(now, new TreeSet<>(ends));
+        NavigableSet<Long> ends = Objects.requireNonNull(ruleRun).windowEnds();
+        if (windowEndHistory.isEmpty() || !windowEndHistory.sequencedValues().getLast().equals(ends)) {
+            windowEndHistory.put(nowMillis, new TreeSet<>(ends));
         }
     }
 
@@ -117,21 +117,21 @@ final class RuleStage implements Stage {
      * Passes outputs to the listener. An output with its input's event time continues that input's flow (a chain of
      * kanban that derive from each other). Any other output, such as a window's result, starts a new flow.
      */
-    private void emit(List<Output> outputs, @Nullable OutputKanban parent, Results results) {
+    private void emit(List<Output> outputs, @Nullable OutputKanban parent, OutputListener listener) {
         recordWindowEnds();
         for (int i = 0; i < outputs.size(); i++) {
             Output output = outputs.get(i);
             Instant time = Instant.ofEpochMilli(output.time());
-            boolean sameFlow = parent != null && parent.time().equals(time);
-            String id = parent != null && sameFlow
+            boolean continuesFlow = parent != null && parent.eventTime().equals(time);
+            String id = parent != null && continuesFlow
                     ? KanbanId.derived(parent.id(), instance.service(), instance.number(), i)
                     : KanbanId.first(Clock.fixed(time, ZoneOffset.UTC));
-            results.finished(new OutputKanban(
+            listener.onOutput(new OutputKanban(
                     instance,
                     id,
-                    parent != null && sameFlow ? parent.flow() : id,
+                    parent != null && continuesFlow ? parent.flow() : id,
                     time,
-                    parent == null ? Instant.ofEpochMilli(now) : parent.at(),
+                    parent == null ? Instant.ofEpochMilli(nowMillis) : parent.sentAt(),
                     output.kanban(),
                     "",
                     Duration.ZERO,

@@ -7,17 +7,17 @@ import java.util.List;
 public interface Stage {
 
     /** Receives a stage's outputs and rejections. */
-    interface Results {
-        void finished(OutputKanban output);
+    interface OutputListener {
+        void onOutput(OutputKanban output);
 
-        void rejected(OutputKanban kanban, String reason);
+        void onRejected(OutputKanban kanban, String reason);
     }
 
     /**
      * Handles the kanban in order, and then advances the time.
      *
      * @param until the time before which no further kanban will arrive
-     * @param last whether this is the final call
+     * @param isLast whether this is the final call
      */
-    void handle(List<OutputKanban> kanban, Instant until, boolean last, Results results);
+    void handle(List<OutputKanban> batch, Instant until, boolean isLast, OutputListener listener);
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * A snapshot of the state of a device's rules (built-in microservices such as alarms). A dry run starts from the
  * snapshot, and replays the logged kanban that the snapshot does not include yet.
  */
-public record StartState(Instant at, Map<Instance, RuleInstanceState> rules) {
+public record StartState(Instant takenAt, Map<Instance, RuleInstanceState> rules) {
 
     /** The state of rules that have not handled any kanban. */
     public static final StartState NONE = new StartState(Instant.EPOCH, Map.of());
@@ -19,9 +19,9 @@ public record StartState(Instant at, Map<Instance, RuleInstanceState> rules) {
     /**
      * The state of one rule instance.
      *
-     * @param taken for each sender ({@code service.number}), the send time of the last kanban that the state includes
+     * @param lastSentAtBySender for each sender ({@code service.number}), the send time of the last kanban that the state includes
      */
-    public record RuleInstanceState(String kind, Map<String, StateEntry> entries, Map<String, Instant> taken) {}
+    public record RuleInstanceState(String kind, Map<String, StateEntry> entries, Map<String, Instant> lastSentAtBySender) {}
 
     /**
      * Finds an instance's state by its current or former name. The state is empty if the rule is new or its kind has
@@ -46,10 +46,10 @@ public record StartState(Instant at, Map<Instance, RuleInstanceState> rules) {
         }
         String sender = kanban.sender().service() + "." + kanban.sender().number();
         // Compare with the sender's last included kanban. If there is none, compare with the snapshot's time.
-        return !kanban.at()
+        return !kanban.sentAt()
                 .isAfter(
                         rules.get(receiver) instanceof RuleInstanceState state
-                                ? state.taken().getOrDefault(sender, at)
-                                : at);
+                                ? state.lastSentAtBySender().getOrDefault(sender, takenAt)
+                                : takenAt);
     }
 }

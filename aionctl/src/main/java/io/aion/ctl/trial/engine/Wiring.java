@@ -41,11 +41,11 @@ public final class Wiring {
 
     private final ServicesFile file;
     private final Set<String> workers;
-    private final Function<String, Limits> limits;
+    private final Function<String, Limits> limitsLoader;
     private final InstanceRoutes routes;
-    private final Map<String, Set<String>> next = new HashMap<>();
-    private final Map<String, Set<String>> previous = new HashMap<>();
-    private final Map<String, Rule> rules = new HashMap<>();
+    private final Map<String, Set<String>> receiversBySender = new HashMap<>();
+    private final Map<String, Set<String>> sendersByReceiver = new HashMap<>();
+    private final Map<String, Rule> ruleCache = new HashMap<>();
 
     /**
      * Creates the graph.
@@ -56,15 +56,15 @@ public final class Wiring {
         this(file, workers, _ -> Limits.NONE);
     }
 
-    private Wiring(ServicesFile file, Set<String> workers, Function<String, Limits> limits) {
+    private Wiring(ServicesFile file, Set<String> workers, Function<String, Limits> limitsLoader) {
         this.file = file;
-        this.limits = limits;
+        this.limitsLoader = limitsLoader;
         this.workers = Set.copyOf(workers);
         routes = InstanceRoutes.of(file);
         for (Edge edge : routes.edges()) {
-            String target = name(edge.device(), edge.target());
-            next.computeIfAbsent(edge.source(), _ -> new LinkedHashSet<>()).add(target);
-            previous.computeIfAbsent(target, _ -> new LinkedHashSet<>()).add(edge.source());
+            String target = qualifiedName(edge.device(), edge.target());
+            receiversBySender.computeIfAbsent(edge.source(), _ -> new LinkedHashSet<>()).add(target);
+            sendersByReceiver.computeIfAbsent(target, _ -> new LinkedHashSet<>()).add(edge.source());
         }
     }
 
@@ -94,9 +94,9 @@ public final class Wiring {
     }
 
     /** Returns the names of all possible receivers, including those on other devices. */
-    public Set<String> names() {
+    public Set<String> receiverNames() {
         Set<String> names = new LinkedHashSet<>(services().keySet());
-        names.addAll(previous.keySet());
+        names.addAll(sendersByReceiver.keySet());
         return names;
     }
 
@@ -134,28 +134,28 @@ public final class Wiring {
 
     /**
      * Returns how long an input can influence a microservice's outputs: the sum of the rules' {@link Rule#maxDelay} on
-     * the longest path to it. Upstream, only the microservices in {@code runs} count.
+     * the longest path to it. Upstream, only the microservices in {@code runningServices} count.
      */
-    public Duration lookback(String name, Set<String> runs) {
-        Map<String, Long> millis = new HashMap<>();
-        for (String each : sendersFirst()) {
-            if (runs.contains(each) || each.equals(name)) {
-                long before = senders(each).stream()
-                        .mapToLong(sender -> millis.getOrDefault(sender, 0L))
+    public Duration lookback(String name, Set<String> runningServices) {
+        Map<String, Long> lookbackMillis = new HashMap<>();
+        for (String service : topologicalOrder()) {
+            if (runningServices.contains(service) || service.equals(name)) {
+                long upstreamMillis = senders(service).stream()
+                        .mapToLong(sender -> lookbackMillis.getOrDefault(sender, 0L))
                         .max()
                         .orElse(0);
-                millis.put(each, before + (isRule(each) ? rule(each).maxDelay() : 0));
+                lookbackMillis.put(service, upstreamMillis + (isRule(service) ? rule(service).maxDelay() : 0));
             }
         }
-        return Duration.ofMillis(millis.getOrDefault(name, 0L));
+        return Duration.ofMillis(lookbackMillis.getOrDefault(name, 0L));
     }
 
     /** Returns the rule with this name. The microservice must be a rule. */
     public Rule rule(String name) {
         Microservice service = file.microservice(name).orElseThrow();
-        return rules.computeIfAbsent(
+        return ruleCache.computeIfAbsent(
                 name,
-                _ -> file.rule(service, LimitsFile.namedBy(service).map(limits).orElse(Limits.NONE)));
+                _ -> file.rule(service, LimitsFile.namedBy(service).map(limitsLoader).orElse(Limits.NONE)));
     }
 
     /** Returns whether the microservice is a rule whose outputs depend on earlier kanban. */
@@ -165,13 +165,13 @@ public final class Wiring {
 
     /** Returns the instances that receive this kanban. */
     public List<Instance> receivers(OutputKanban kanban) {
-        if (!kanban.receiver().isEmpty()) {
-            return List.of(new Instance(kanban.receiver(), 1));
+        if (!kanban.receiverOverride().isEmpty()) {
+            return List.of(new Instance(kanban.receiverOverride(), 1));
         }
         List<Instance> receivers = new ArrayList<>();
         Instance sender = kanban.sender();
-        for (Destination target : routes.targets(sender.service(), kanban.key(), sender.number())) {
-            String name = name(target.device(), target.service());
+        for (Destination target : routes.targets(sender.service(), kanban.connectionKey(), sender.number())) {
+            String name = qualifiedName(target.device(), target.service());
             int scale = file.microservice(name).map(Microservice::scale).orElse(target.number());
             // Wrap the instance number around if the receiver has fewer instances.
             receivers.add(new Instance(name, Numbers.same(target.number(), scale)));
@@ -181,60 +181,60 @@ public final class Wiring {
 
     /** Returns whether a kanban without a receiver is the intended end of its flow, rather than a routing error. */
     public boolean endsFlow(OutputKanban kanban) {
-        return routes.endsFlow(kanban.sender().service(), kanban.key());
+        return routes.endsFlow(kanban.sender().service(), kanban.connectionKey());
     }
 
     /** Returns the microservices that send directly to this one. */
     public Set<String> senders(String name) {
-        return previous.getOrDefault(name, Set.of());
+        return sendersByReceiver.getOrDefault(name, Set.of());
     }
 
     /**
-     * Returns the microservices downstream of {@code names}. The search includes each microservice that it reaches, but
-     * continues past it only if {@code through} accepts it.
+     * Returns the microservices downstream of {@code receiverNames}. The search includes each microservice that it reaches, but
+     * continues past it only if {@code canTraverse} accepts it.
      */
-    public Set<String> downstream(Collection<String> names, Predicate<String> through) {
-        return reachable(names, next, through);
+    public Set<String> downstream(Collection<String> names, Predicate<String> canTraverse) {
+        return reachable(names, receiversBySender, canTraverse);
     }
 
     /**
-     * Returns the microservices upstream of {@code names}. The search includes each microservice that it reaches, but
-     * continues past it only if {@code through} accepts it.
+     * Returns the microservices upstream of {@code receiverNames}. The search includes each microservice that it reaches, but
+     * continues past it only if {@code canTraverse} accepts it.
      */
-    public Set<String> upstream(Collection<String> names, Predicate<String> through) {
-        return reachable(names, previous, through);
+    public Set<String> upstream(Collection<String> names, Predicate<String> canTraverse) {
+        return reachable(names, sendersByReceiver, canTraverse);
     }
 
     /** Returns the microservices with each sender before its receivers, as far as loops allow. */
-    public List<String> sendersFirst() {
+    public List<String> topologicalOrder() {
         List<String> order = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
-        services().keySet().forEach(name -> add(name, seen, order));
+        Set<String> visited = new HashSet<>();
+        services().keySet().forEach(name -> addAfterSenders(name, visited, order));
         return order;
     }
 
-    private void add(String name, Set<String> seen, List<String> order) {
-        if (seen.add(name)) {
-            senders(name).forEach(sender -> add(sender, seen, order));
+    private void addAfterSenders(String name, Set<String> visited, List<String> order) {
+        if (visited.add(name)) {
+            senders(name).forEach(sender -> addAfterSenders(sender, visited, order));
             order.add(name);
         }
     }
 
     private static Set<String> reachable(
-            Collection<String> from, Map<String, Set<String>> edges, Predicate<String> through) {
+            Collection<String> from, Map<String, Set<String>> edges, Predicate<String> canTraverse) {
         Set<String> reached = new LinkedHashSet<>();
-        Deque<String> open = new ArrayDeque<>(from);
-        while (!open.isEmpty()) {
-            for (String name : edges.getOrDefault(open.remove(), Set.of())) {
-                if (reached.add(name) && through.test(name)) {
-                    open.add(name);
+        Deque<String> toVisit = new ArrayDeque<>(from);
+        while (!toVisit.isEmpty()) {
+            for (String name : edges.getOrDefault(toVisit.remove(), Set.of())) {
+                if (reached.add(name) && canTraverse.test(name)) {
+                    toVisit.add(name);
                 }
             }
         }
         return reached;
     }
 
-    private String name(String device, String service) {
+    private String qualifiedName(String device, String service) {
         return device.isEmpty() || device.equals(file.deviceName()) || workers.contains(device)
                 ? service
                 : device + "/" + service;

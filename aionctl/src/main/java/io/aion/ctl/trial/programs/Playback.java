@@ -3,7 +3,7 @@ package io.aion.ctl.trial.programs;
 import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.ctl.trial.engine.Pipeline;
 import io.aion.ctl.trial.engine.Wiring;
-import io.aion.ctl.trial.recording.Entries;
+import io.aion.ctl.trial.recording.RecordingEntries;
 import io.aion.ctl.trial.recording.Recording;
 import io.aion.services.Microservice;
 import io.aion.topology.Names.Instance;
@@ -34,52 +34,52 @@ public final class Playback {
      */
     private static final int MAX_SKIPPED_FLOWS = 100_000;
 
-    private static final int MAX_UNKNOWN = 20;
+    private static final int MAX_UNKNOWN_SENDERS = 20;
 
     private final Wiring wiring;
-    private final Set<String> runs;
-    private final Programs programs;
+    private final Set<String> runningServices;
+    private final ProgramManager programs;
     /** The running programs, and the running microservices through which kanban reach them. */
-    private final Set<String> needFiles = new HashSet<>();
+    private final Set<String> servicesNeedingFiles = new HashSet<>();
 
-    private final Map<String, String> newNames = new HashMap<>();
+    private final Map<String, String> newNameByOldName = new HashMap<>();
     private final SequencedSet<String> skippedFlows = new LinkedHashSet<>();
     private final Set<String> unknownSenders = new TreeSet<>();
-    private long delivered;
-    private long skipped;
+    private long deliveredCount;
+    private long skippedCount;
 
-    public Playback(Wiring wiring, Set<String> runs, Programs programs) {
+    public Playback(Wiring wiring, Set<String> runningServices, ProgramManager programs) {
         this.wiring = wiring;
-        this.runs = runs;
+        this.runningServices = runningServices;
         this.programs = programs;
         for (Microservice service : wiring.services().values()) {
             if (!service.renamedFrom().isEmpty()) {
-                newNames.put(service.renamedFrom(), service.name());
+                newNameByOldName.put(service.renamedFrom(), service.name());
             }
-            if (runs.contains(service.name()) && wiring.isProgram(service.name())) {
-                needFiles.add(service.name());
+            if (runningServices.contains(service.name()) && wiring.isProgram(service.name())) {
+                servicesNeedingFiles.add(service.name());
             }
         }
-        needFiles.addAll(wiring.upstream(Set.copyOf(needFiles), runs::contains));
-        needFiles.retainAll(runs);
+        servicesNeedingFiles.addAll(wiring.upstream(Set.copyOf(servicesNeedingFiles), runningServices::contains));
+        servicesNeedingFiles.retainAll(runningServices);
     }
 
     /**
      * Plays a recording, and returns the time up to which it is complete.
      *
-     * @param from the time before which kanban are played but not counted
-     * @param recorded receives each kanban that is not skipped, with its sender's current name
+     * @param countFrom the time before which kanban are played but not counted
+     * @param onRecorded receives each kanban that is not skipped, with its sender's current name
      */
-    public Instant play(Recording recording, Instant from, Pipeline pipeline, Consumer<OutputKanban> recorded) {
+    public Instant play(Recording recording, Instant countFrom, Pipeline pipeline, Consumer<OutputKanban> onRecorded) {
         return recording.read(entry -> {
-            if (!Entries.isKanban(entry)) {
+            if (!RecordingEntries.isKanban(entry)) {
                 return;
             }
-            OutputKanban kanban = renamed(Entries.toKanban(entry));
+            OutputKanban kanban = withNewSenderName(RecordingEntries.toKanban(entry));
             // A running microservice produces its output anew, so its recorded output is only reported for comparison.
-            if (runs.contains(kanban.sender().service())) {
+            if (runningServices.contains(kanban.sender().service())) {
                 if (!skippedFlows.contains(kanban.flow())) {
-                    recorded.accept(kanban);
+                    onRecorded.accept(kanban);
                 }
                 return;
             }
@@ -87,31 +87,31 @@ public final class Playback {
                     wiring.receivers(kanban).stream().map(Instance::service).toList();
             if (receivers.isEmpty()
                     && !wiring.services().containsKey(kanban.sender().service())
-                    && unknownSenders.size() < MAX_UNKNOWN) {
+                    && unknownSenders.size() < MAX_UNKNOWN_SENDERS) {
                 unknownSenders.add(kanban.sender().service());
             }
-            Optional<OutputKanban> complete = receivers.stream().anyMatch(needFiles::contains)
-                    ? programs.withFiles(kanban, entry, recording)
+            Optional<OutputKanban> prepared = receivers.stream().anyMatch(servicesNeedingFiles::contains)
+                    ? programs.withCopiedFiles(kanban, entry, recording)
                     : Optional.of(kanban);
-            if (complete.isEmpty()) {
-                skipped += kanban.at().isBefore(from) ? 0 : 1;
+            if (prepared.isEmpty()) {
+                skippedCount += kanban.sentAt().isBefore(countFrom) ? 0 : 1;
                 skipFlow(kanban);
                 return;
             }
-            if (receivers.stream().anyMatch(runs::contains) && !kanban.at().isBefore(from)) {
-                delivered++;
+            if (receivers.stream().anyMatch(runningServices::contains) && !kanban.sentAt().isBefore(countFrom)) {
+                deliveredCount++;
             }
-            recorded.accept(kanban);
+            onRecorded.accept(kanban);
             // feed() returns true once all earlier kanban are processed, so the copies of their files can be deleted.
-            if (pipeline.feed(complete.get())) {
+            if (pipeline.feed(prepared.get())) {
                 programs.deleteCopies();
             }
         });
     }
 
     /** Returns the number of recorded kanban that reached a running microservice. */
-    public long delivered() {
-        return delivered;
+    public long deliveredCount() {
+        return deliveredCount;
     }
 
     /** Returns up to 20 senders whose kanban were not routed, because they are not in services.yml. */
@@ -120,12 +120,12 @@ public final class Playback {
     }
 
     /** Returns the number of kanban that were skipped, because a program needs files or payloads that are gone. */
-    public long skipped() {
-        return skipped;
+    public long skippedCount() {
+        return skippedCount;
     }
 
-    private OutputKanban renamed(OutputKanban kanban) {
-        return newNames.get(kanban.sender().service()) instanceof String name
+    private OutputKanban withNewSenderName(OutputKanban kanban) {
+        return newNameByOldName.get(kanban.sender().service()) instanceof String name
                 ? kanban.withSender(new Instance(name, kanban.sender().number()))
                 : kanban;
     }

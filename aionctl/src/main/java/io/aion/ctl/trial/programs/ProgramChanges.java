@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class ProgramChanges {
 
     /** Changes in these folders are ignored. */
-    private static final Set<String> GENERATED = Set.of("__pycache__", "node_modules");
+    private static final Set<String> GENERATED_FOLDERS = Set.of("__pycache__", "node_modules");
 
     private ProgramChanges() {}
 
@@ -25,25 +25,25 @@ public final class ProgramChanges {
      * such as {@code detector} refers to a script such as {@code detector.py}.
      */
     public static boolean changedSince(Instant time, Microservice service, Path servicesDir) {
-        Stream<File> folders = (service.readyMadeProgram().isPresent()
+        Stream<File> programPaths = (service.readyMadeProgram().isPresent()
                         ? NamedFiles.ofSettings(service)
                         : ProgramFolders.of(service))
                 .stream().map(name -> servicesDir.resolve(name).toFile());
         Stream<File> scripts = children(servicesDir.toFile())
                 .filter(file -> file.isFile()
                         && service.command().contains(file.getName().replaceFirst("\\.\\w+$", "")));
-        return Stream.concat(folders, scripts).anyMatch(file -> isNewer(file, time));
+        return Stream.concat(programPaths, scripts).anyMatch(file -> isModifiedAfter(file, time));
     }
 
-    private static boolean isNewer(File file, Instant time) {
+    private static boolean isModifiedAfter(File file, Instant time) {
         if (!file.isDirectory()) {
             return file.lastModified() > time.toEpochMilli();
         }
         return children(file)
                 .filter(child -> !child.isHidden()
-                        && !GENERATED.contains(child.getName())
+                        && !GENERATED_FOLDERS.contains(child.getName())
                         && !Files.isSymbolicLink(child.toPath()))
-                .anyMatch(child -> isNewer(child, time));
+                .anyMatch(child -> isModifiedAfter(child, time));
     }
 
     private static Stream<File> children(File folder) {

@@ -24,45 +24,45 @@ import java.util.stream.Stream;
  * Starts one instance of a program in a {@link Sandbox}. Its environment resembles a device's, but points only to the
  * sandbox's servers.
  */
-record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice service, int number) {
+record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Microservice service, int instanceNumber) {
 
-    private static final Pattern SECRET = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]+)}");
-    private static final Pattern INHERITED = Pattern.compile(
+    private static final Pattern SECRET_REFERENCE = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]+)}");
+    private static final Pattern INHERITED_VARIABLES = Pattern.compile(
             "PATH|HOME|USER|LOGNAME|SHELL|LANG|LANGUAGE|LC_.*|TZ|TMPDIR|JAVA_HOME|LD_LIBRARY_PATH|SSL_CERT_.*");
 
-    String name() {
-        return Names.instance(service.name(), number);
+    String instanceName() {
+        return Names.instance(service.name(), instanceNumber);
     }
 
     String queue() {
-        return Names.beforeQueue(service.name(), number);
+        return Names.beforeQueue(service.name(), instanceNumber);
     }
 
     /** Returns the output exchange. Each instance has its own, which keeps their outputs apart. */
     String exchange() {
-        return Names.after(name());
+        return Names.after(instanceName());
     }
 
     String device() {
-        return file.deviceName().isEmpty() ? "trial" : file.deviceName();
+        return servicesFile.deviceName().isEmpty() ? "trial" : servicesFile.deviceName();
     }
 
-    Path output(Sandbox sandbox) {
-        return sandbox.home().resolve(name() + ".log");
+    Path logFile(Sandbox sandbox) {
+        return sandbox.home().resolve(instanceName() + ".log");
     }
 
     /** Returns the file with the handler's state and timers. It exists only once the handler has used them. */
-    Path journal(Sandbox sandbox) {
+    Path journalFile(Sandbox sandbox) {
         return sandbox.home()
                 .resolve("Data")
-                .resolve(service.name() + "_" + number)
+                .resolve(service.name() + "_" + instanceNumber)
                 .resolve(".state/journal");
     }
 
     /** Starts the program in a new session, so that its child processes can be stopped with it. */
     Process start(Sandbox sandbox) throws IOException {
-        Path directory = directory(sandbox);
-        Map<String, String> variables = variables(sandbox);
+        Path workingDirectory = workingDirectory(sandbox);
+        Map<String, String> variables = environmentVariables(sandbox);
         List<String> command = new ArrayList<>();
         // A built-in connector starts through AION's launcher. Other programs use their command, or else ./run.
         service.readyMadeProgram()
@@ -73,10 +73,10 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
                         realHome().toAbsolutePath() + "/ready-made"))
                 .orElse(service.command().isEmpty() ? List.of("./run") : service.command())
                 .forEach(part -> command.add(Expansion.expand(part, variables)));
-        String program = command.getFirst();
+        String executable = command.getFirst();
         // Use the first of three possible locations where the executable exists.
-        if (program.contains("/")) {
-            Stream.of(directory.resolve(program), servicesDir.resolve(program), directory.resolveSibling(program))
+        if (executable.contains("/")) {
+            Stream.of(workingDirectory.resolve(executable), servicesDir.resolve(executable), workingDirectory.resolveSibling(executable))
                     .filter(Files::exists)
                     .findFirst()
                     .ifPresent(found -> command.set(0, found.normalize().toString()));
@@ -85,8 +85,8 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
         // Otherwise killing aionctl could orphan the process.
         command.addAll(0, List.of("setsid", "/bin/bash", "-c", "read -r && exec \"$@\" </dev/null", "aionctl"));
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectOutput(output(sandbox).toFile())
+                .directory(workingDirectory.toFile())
+                .redirectOutput(logFile(sandbox).toFile())
                 .redirectErrorStream(true);
         if (service.readyMadeProgram().isPresent()) {
             // A connector may have to install packages, so it inherits the user's pip and proxy settings.
@@ -94,14 +94,14 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
                     .keySet()
                     .removeIf(name -> name.startsWith("AION_") && !name.equals("AION_READY_MADE_HOME"));
         } else {
-            builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
+            builder.environment().keySet().removeIf(INHERITED_VARIABLES.asMatchPredicate().negate());
         }
         // As on a device, Java programs use AION's own Java runtime.
-        Path java = Path.of(System.getProperty("java.home"));
-        builder.environment().put("JAVA_HOME", java.toString());
-        builder.environment().merge("PATH", java + "/bin", (path, bin) -> bin + ":" + path);
+        Path javaHome = Path.of(System.getProperty("java.home"));
+        builder.environment().put("JAVA_HOME", javaHome.toString());
+        builder.environment().merge("PATH", javaHome + "/bin", (path, bin) -> bin + ":" + path);
         builder.environment().putAll(variables);
-        Files.createDirectories(sandbox.home().resolve("Data").resolve(service.name() + "_" + number));
+        Files.createDirectories(sandbox.home().resolve("Data").resolve(service.name() + "_" + instanceNumber));
         Process process = builder.start();
         sandbox.register(process);
         try (OutputStream input = process.getOutputStream()) {
@@ -111,45 +111,45 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
     }
 
     /** Returns the working directory. Prefers a program next to services.yml to one installed in the real AION_HOME. */
-    private Path directory(Sandbox sandbox) throws IOException {
+    private Path workingDirectory(Sandbox sandbox) throws IOException {
         Path relative = Path.of(service.position().folder(), service.directoryPath());
         Path local = sandbox.home().resolve(relative);
         Path installed = realHome().resolve(relative);
         return !Files.isDirectory(local) && Files.isDirectory(installed) ? installed : Files.createDirectories(local);
     }
 
-    private Map<String, String> variables(Sandbox sandbox) {
-        Map<String, String> all = new HashMap<>(sandbox.variables());
-        all.put("AION_TRIAL", "true");
-        all.put("AION_SERVICES_DIR", servicesDir.toString());
-        Neighbours.referencedBy(file, service)
-                .forEach(other -> all.put(Neighbours.variable(other.name()), "127.0.0.1"));
-        all.put("DEVICE_NAME", device());
-        all.put("SERVICE_NAME", service.name());
-        all.put("MS_NUMBER", Integer.toString(number));
-        all.put("MSNUMBER", Integer.toString(number));
-        all.put("AION_SCALE", Integer.toString(service.scale()));
-        all.put("AION_QUEUE", queue());
-        all.put("AION_EXCHANGE", exchange());
-        all.put("DEBUG", Boolean.toString(file.debug()));
-        file.timeZone().ifPresent(zone -> all.put(ServicesFile.TIME_ZONE_VARIABLE, zone.getId()));
-        service.env().forEach((name, value) -> all.put(name, expand(value, all)));
+    private Map<String, String> environmentVariables(Sandbox sandbox) {
+        Map<String, String> variables = new HashMap<>(sandbox.variables());
+        variables.put("AION_TRIAL", "true");
+        variables.put("AION_SERVICES_DIR", servicesDir.toString());
+        Neighbours.referencedBy(servicesFile, service)
+                .forEach(neighbour -> variables.put(Neighbours.variable(neighbour.name()), "127.0.0.1"));
+        variables.put("DEVICE_NAME", device());
+        variables.put("SERVICE_NAME", service.name());
+        variables.put("MS_NUMBER", Integer.toString(instanceNumber));
+        variables.put("MSNUMBER", Integer.toString(instanceNumber));
+        variables.put("AION_SCALE", Integer.toString(service.scale()));
+        variables.put("AION_QUEUE", queue());
+        variables.put("AION_EXCHANGE", exchange());
+        variables.put("DEBUG", Boolean.toString(servicesFile.debug()));
+        servicesFile.timeZone().ifPresent(zone -> variables.put(ServicesFile.TIME_ZONE_VARIABLE, zone.getId()));
+        service.env().forEach((name, value) -> variables.put(name, expand(value, variables)));
         service.readyMade().ifPresent(readyMade -> {
             Map<String, String> settings = new HashMap<>();
-            readyMade.values().forEach((path, value) -> settings.put(path, expand(value, all)));
-            all.put(ReadyMade.VARIABLE, readyMade.json(settings));
+            readyMade.values().forEach((path, value) -> settings.put(path, expand(value, variables)));
+            variables.put(ReadyMade.VARIABLE, readyMade.json(settings));
         });
         // Set the sandbox's variables again, because `env` in services.yml may have pointed them to the real servers.
-        all.putAll(sandbox.variables());
-        return all;
+        variables.putAll(sandbox.variables());
+        return variables;
     }
 
     private String expand(String text, Map<String, String> variables) {
-        return SECRET.matcher(Expansion.expand(text, variables))
-                .replaceAll(found -> Matcher.quoteReplacement(secret(found.group(1))));
+        return SECRET_REFERENCE.matcher(Expansion.expand(text, variables))
+                .replaceAll(match -> Matcher.quoteReplacement(readSecret(match.group(1))));
     }
 
-    private String secret(String name) {
+    private String readSecret(String name) {
         Path path = realHome().resolve("secrets").resolve(name);
         try {
             return Files.readString(path).replaceFirst("\r?\n\\z", "");

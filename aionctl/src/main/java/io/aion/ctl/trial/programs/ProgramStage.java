@@ -6,7 +6,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.ctl.trial.engine.Stage;
@@ -52,20 +52,20 @@ final class ProgramStage implements Stage {
     /**
      * How long to wait for a handler's further outputs. Later outputs are collected with the next batch, or at the end.
      */
-    private static final long BURST_MILLIS = 25;
+    private static final long QUIET_PERIOD_MILLIS = 25;
     /**
      * The maximum number of process starts without an answer. It must exceed five: if a kanban crashes the program, the
      * client library dead-letters that kanban after five crashes.
      */
-    private static final int MAX_STARTS = 7;
+    private static final int MAX_STARTS_WITHOUT_ANSWER = 7;
     /** Exceeds the 10 s that the client library gives its handler after SIGTERM. */
-    private static final long STOP_SECONDS = 15;
+    private static final long STOP_TIMEOUT_SECONDS = 15;
 
     /** As in production, timers fire this much later, to allow for kanban that are still in transit. */
-    private static final Duration SLACK = Duration.ofSeconds(1);
+    private static final Duration TIMER_GRACE_PERIOD = Duration.ofSeconds(1);
 
     private static final String END_MARKER = "end";
-    private static final int LAST_LINES = 10;
+    private static final int LOG_TAIL_LINES = 10;
 
     private final ProgramLaunch launch;
     private final Supplier<Sandbox> sandbox;
@@ -74,9 +74,9 @@ final class ProgramStage implements Stage {
     /** The inputs of the current and the previous batch, by id. */
     private final Map<String, OutputKanban> inputs = new HashMap<>();
 
-    private final Set<String> unanswered = new HashSet<>();
+    private final Set<String> unansweredIds = new HashSet<>();
     private List<OutputKanban> previousBatch = List.of();
-    private List<OutputKanban> batch = List.of();
+    private List<OutputKanban> currentBatch = List.of();
     private @Nullable Channel channel;
     private @Nullable Process process;
     private String replyQueue = "";
@@ -88,23 +88,23 @@ final class ProgramStage implements Stage {
     }
 
     @Override
-    public void handle(List<OutputKanban> kanban, Instant until, boolean last, Results results) {
+    public void handle(List<OutputKanban> inputBatch, Instant until, boolean isLast, OutputListener listener) {
         try {
-            if (!kanban.isEmpty()) {
-                send(kanban);
-                awaitAnswers(until, results);
+            if (!inputBatch.isEmpty()) {
+                send(inputBatch);
+                awaitAnswers(until, listener);
             }
             // A tick tells the program the simulated time. Send ticks only if the journal file shows that the program
             // uses state or timers, because a client library without timers may not understand ticks.
-            if (process != null && Files.exists(launch.journal(sandbox.get()))) {
-                tick(last ? until : until.minus(SLACK));
-                awaitAnswers(until, results);
+            if (process != null && Files.exists(launch.journalFile(sandbox.get()))) {
+                sendTick(isLast ? until : until.minus(TIMER_GRACE_PERIOD));
+                awaitAnswers(until, listener);
             }
-            if (last && process != null) {
-                stop(process, until, results);
+            if (isLast && process != null) {
+                stop(process, until, listener);
             }
         } catch (IOException e) {
-            throw CommandFailedException.failed(launch.name() + " can't be run: " + e);
+            throw CommandFailedException.failed(launch.instanceName() + " can't be run: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException(ExitCode.INTERRUPTED, "");
@@ -119,20 +119,20 @@ final class ProgramStage implements Stage {
         }
     }
 
-    private void send(List<OutputKanban> kanban) throws IOException {
+    private void send(List<OutputKanban> inputBatch) throws IOException {
         previousBatch.forEach(old -> inputs.remove(old.id()));
-        previousBatch = batch;
-        batch = kanban;
-        for (OutputKanban input : kanban) {
+        previousBatch = currentBatch;
+        currentBatch = inputBatch;
+        for (OutputKanban input : inputBatch) {
             inputs.put(input.id(), input);
-            unanswered.add(input.id());
+            unansweredIds.add(input.id());
             Trail trail = new Trail(
                     input.id(),
                     input.flow(),
                     List.of(),
                     input.sender().service(),
                     input.sender().number(),
-                    Micros.of(input.at()),
+                    Micros.of(input.sentAt()),
                     0,
                     0,
                     "");
@@ -148,9 +148,9 @@ final class ProgramStage implements Stage {
     }
 
     /** Tells the program to fire the timers that are due by the given time. */
-    private void tick(Instant time) throws IOException {
+    private void sendTick(Instant time) throws IOException {
         String id = KanbanId.first(Clock.fixed(time, ZoneOffset.UTC));
-        unanswered.add(id);
+        unansweredIds.add(id);
         BasicProperties properties = new BasicProperties.Builder()
                 .contentType(KanbanCodec.JSON)
                 .messageId(id)
@@ -163,34 +163,34 @@ final class ProgramStage implements Stage {
      * Collects messages until every input is answered. Starts the process if it is not running, also after a crash.
      * Each answer restarts the timeout.
      */
-    private void awaitAnswers(Instant until, Results results) throws IOException, InterruptedException {
-        long lastAnswer = System.nanoTime();
-        int starts = 0;
+    private void awaitAnswers(Instant until, OutputListener listener) throws IOException, InterruptedException {
+        long lastAnswerNanos = System.nanoTime();
+        int startsWithoutAnswer = 0;
         while (true) {
-            boolean ended = process == null || !process.isAlive();
-            Delivery message = deliveries.poll(BURST_MILLIS, TimeUnit.MILLISECONDS);
+            boolean isStopped = process == null || !process.isAlive();
+            Delivery message = deliveries.poll(QUIET_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
             if (message != null) {
-                int before = unanswered.size();
-                onDelivery(message, until, results);
-                if (unanswered.size() < before) {
-                    lastAnswer = System.nanoTime();
-                    starts = 0;
+                int unansweredBefore = unansweredIds.size();
+                onDelivery(message, until, listener);
+                if (unansweredIds.size() < unansweredBefore) {
+                    lastAnswerNanos = System.nanoTime();
+                    startsWithoutAnswer = 0;
                 }
-            } else if (unanswered.isEmpty()) {
+            } else if (unansweredIds.isEmpty()) {
                 return;
-            } else if (ended) {
-                if (++starts > MAX_STARTS && process != null) {
+            } else if (isStopped) {
+                if (++startsWithoutAnswer > MAX_STARTS_WITHOUT_ANSWER && process != null) {
                     throw failure("ended again and again, at last with exit code " + process.exitValue());
                 }
                 process = launch.start(sandbox.get());
             }
-            if (System.nanoTime() - lastAnswer > timeout.toNanos()) {
-                String time = Ages.of(timeout);
+            if (System.nanoTime() - lastAnswerNanos > timeout.toNanos()) {
+                String timeoutText = TimeText.duration(timeout);
                 throw failure(
                         channel().consumerCount(launch.queue()) == 0
-                                ? "did not read its queue within " + time
+                                ? "did not read its queue within " + timeoutText
                                         + "; only programs that speak to RabbitMQ can run here"
-                                : "has answered no kanban for " + time + "; if it needs longer, use --wait");
+                                : "has answered no kanban for " + timeoutText + "; if it needs longer, use --wait");
             }
         }
     }
@@ -199,10 +199,10 @@ final class ProgramStage implements Stage {
      * Stops the program, and collects its last outputs. The program exits only after RabbitMQ has confirmed its
      * outputs. An end marker that is published after the exit therefore arrives last.
      */
-    private void stop(Process running, Instant until, Results results) throws IOException, InterruptedException {
-        running.descendants().forEach(ProcessHandle::destroy);
-        running.destroy();
-        running.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+    private void stop(Process runningProcess, Instant until, OutputListener listener) throws IOException, InterruptedException {
+        runningProcess.descendants().forEach(ProcessHandle::destroy);
+        runningProcess.destroy();
+        runningProcess.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         kill();
         channel()
                 .basicPublish(
@@ -211,9 +211,9 @@ final class ProgramStage implements Stage {
                         new BasicProperties.Builder().type(END_MARKER).build(),
                         new byte[0]);
         Delivery message;
-        while ((message = deliveries.poll(STOP_SECONDS, TimeUnit.SECONDS)) != null
+        while ((message = deliveries.poll(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) != null
                 && !END_MARKER.equals(message.getProperties().getType())) {
-            onDelivery(message, until, results);
+            onDelivery(message, until, listener);
         }
     }
 
@@ -221,41 +221,41 @@ final class ProgramStage implements Stage {
      * Handles a message of the program: a dead letter for an input or a timer, a receipt for handled inputs, or an
      * output.
      */
-    private void onDelivery(Delivery message, Instant until, Results results) {
+    private void onDelivery(Delivery message, Instant until, OutputListener listener) {
         BasicProperties properties = message.getProperties();
         String routingKey = message.getEnvelope().getRoutingKey();
         if (message.getEnvelope().getExchange().equals(Names.DEAD)) {
             String id = properties.getMessageId();
             String reason = TrailHeaders.text(properties, DeadHeaders.REASON);
-            if (unanswered.remove(id) && inputs.get(id) instanceof OutputKanban kanban) {
-                results.rejected(kanban, reason);
+            if (unansweredIds.remove(id) && inputs.get(id) instanceof OutputKanban kanban) {
+                listener.onRejected(kanban, reason);
             } else if (!TrailHeaders.text(properties, TrailHeaders.TIMER).isEmpty()) {
-                Instant time = timeOf(id, until);
-                Names.Instance instance = new Names.Instance(launch.service().name(), launch.number());
-                results.rejected(
+                Instant time = timeEncodedIn(id, until);
+                Names.Instance instance = new Names.Instance(launch.service().name(), launch.instanceNumber());
+                listener.onRejected(
                         new OutputKanban(instance, id, id, time, time, Kanban.empty(), "", Duration.ZERO, null),
                         reason);
             }
         } else if (Names.isReceipt(routingKey)) {
             Receipt.read(properties, message.getBody())
-                    .forEach(handled -> handled.parents().forEach(unanswered::remove));
+                    .forEach(handled -> handled.parents().forEach(unansweredIds::remove));
         } else if (!Names.isProgress(routingKey)
                 && FinishedKey.read(routingKey).orElse(null) instanceof FinishedKey key) {
             Trail trail = TrailHeaders.read(properties, Clock.systemUTC());
-            trail.parents().forEach(unanswered::remove);
+            trail.parents().forEach(unansweredIds::remove);
             OutputKanban parent = trail.parents().isEmpty()
                     ? null
                     : inputs.get(trail.parents().getFirst());
             // This time is used only for an output that answers no input. A timer's output has a parent id, and its
             // flow id encodes the simulated time. If the program starts a flow itself, the flow id encodes the real
             // time, so use `until` instead.
-            Instant time = trail.parents().isEmpty() ? until : timeOf(trail.flow(), until);
-            results.finished(new OutputKanban(
+            Instant fallbackTime = trail.parents().isEmpty() ? until : timeEncodedIn(trail.flow(), until);
+            listener.onOutput(new OutputKanban(
                     new Names.Instance(launch.service().name(), key.number()),
                     trail.id(),
                     trail.flow(),
-                    parent == null ? time : parent.time(),
-                    parent == null ? time : parent.at(),
+                    parent == null ? fallbackTime : parent.eventTime(),
+                    parent == null ? fallbackTime : parent.sentAt(),
                     KanbanCodec.decode(properties.getContentType(), message.getBody(), KanbanLimits.GRPC)
                             .kanban(),
                     key.device().isEmpty() ? "" : key.device() + "/",
@@ -264,8 +264,8 @@ final class ProgramStage implements Stage {
         }
     }
 
-    private static Instant timeOf(String flow, Instant otherwise) {
-        return Instant.ofEpochMilli(KanbanId.time(flow).orElse(otherwise.toEpochMilli()));
+    private static Instant timeEncodedIn(String id, Instant fallback) {
+        return Instant.ofEpochMilli(KanbanId.time(id).orElse(fallback.toEpochMilli()));
     }
 
     /**
@@ -277,7 +277,7 @@ final class ProgramStage implements Stage {
             channel = sandbox.get().connection().createChannel();
             replyQueue = channel.queueDeclare().getQueue();
             // An earlier test may have left state and queued kanban behind.
-            Files.deleteIfExists(launch.journal(sandbox.get()));
+            Files.deleteIfExists(launch.journalFile(sandbox.get()));
             channel.queueDelete(launch.queue());
             // Durable, not exclusive, not auto-delete.
             channel.queueDeclare(launch.queue(), true, false, false, Map.of());
@@ -293,13 +293,13 @@ final class ProgramStage implements Stage {
     }
 
     private CommandFailedException failure(String problem) throws IOException {
-        List<String> lines = new String(Files.readAllBytes(launch.output(sandbox.get())), StandardCharsets.UTF_8)
+        List<String> lines = new String(Files.readAllBytes(launch.logFile(sandbox.get())), StandardCharsets.UTF_8)
                 .lines()
                 .toList();
-        String last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()
+        String logTail = lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()).stream()
                 .map(line -> "\n    " + Table.printable(Secrets.mask(line)))
                 .collect(Collectors.joining());
         return CommandFailedException.failed(
-                launch.name() + " " + problem + (last.isEmpty() ? "" : ". Its last lines:" + last));
+                launch.instanceName() + " " + problem + (logTail.isEmpty() ? "" : ". Its last lines:" + logTail));
     }
 }

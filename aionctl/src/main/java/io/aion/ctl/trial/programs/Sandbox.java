@@ -28,34 +28,34 @@ final class Sandbox implements AutoCloseable {
     private final Process script;
     private final PrintStream scriptInput;
     private final Path home;
-    private final String url;
-    private final String cachePort;
+    private final String amqpUrl;
+    private final String redisPort;
     private final Connection connection;
 
     /** Starts the servers, which takes some seconds. */
     Sandbox(Env env, Path servicesDir) throws IOException {
-        String scripts = env.variable("AION_SCRIPTS");
-        if (!Path.of(scripts, "sandbox").isAbsolute()
-                || !Path.of(scripts, "sandbox").toFile().exists()) {
+        String scriptsDir = env.variable("AION_SCRIPTS");
+        if (!Path.of(scriptsDir, "sandbox").isAbsolute()
+                || !Path.of(scriptsDir, "sandbox").toFile().exists()) {
             throw CommandFailedException.usage(
                     "this aionctl can't run programs; use that of AION's package or of a clone");
         }
         // Use a new session, so that Ctrl-C does not interrupt the cleanup.
-        script = new ProcessBuilder("setsid", scripts + "/sandbox", servicesDir.toString()).start();
+        script = new ProcessBuilder("setsid", scriptsDir + "/sandbox", servicesDir.toString()).start();
         scriptInput = new PrintStream(script.getOutputStream(), true, StandardCharsets.UTF_8);
         BufferedReader scriptOutput = script.inputReader();
         // The script prints three lines: the home, RabbitMQ's URL and Redis's port.
-        String first = scriptOutput.readLine();
-        if (first == null) {
+        String homeLine = scriptOutput.readLine();
+        if (homeLine == null) {
             throw CommandFailedException.failed("no RabbitMQ could be started for the programs:\n"
                     + new String(script.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip());
         }
-        home = Path.of(first);
-        url = scriptOutput.readLine();
-        cachePort = scriptOutput.readLine();
+        home = Path.of(homeLine);
+        amqpUrl = scriptOutput.readLine();
+        redisPort = scriptOutput.readLine();
         try {
             ConnectionFactory factory = new ConnectionFactory();
-            factory.setUri(url);
+            factory.setUri(amqpUrl);
             factory.setAutomaticRecoveryEnabled(false);
             connection = factory.newConnection("aionctl");
         } catch (URISyntaxException | GeneralSecurityException | TimeoutException e) {
@@ -75,10 +75,10 @@ final class Sandbox implements AutoCloseable {
     Map<String, String> variables() {
         return Map.of(
                 "AION_HOME", home.toString(),
-                "AION_AMQP_URL", url,
-                "RABBITMQ_URL", url,
+                "AION_AMQP_URL", amqpUrl,
+                "RABBITMQ_URL", amqpUrl,
                 "REDIS_HOST", "127.0.0.1",
-                "REDIS_PORT", cachePort);
+                "REDIS_PORT", redisPort);
     }
 
     /** Registers a program, so that its process group is stopped with the sandbox. */

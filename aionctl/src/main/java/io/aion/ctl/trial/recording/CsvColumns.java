@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 final class CsvColumns {
 
     /** These columns are always written. */
-    static final List<String> LEADING = List.of("at", "service", "number", "key", "flow", "id");
+    static final List<String> LEADING_COLUMNS = List.of("at", "service", "number", "key", "flow", "id");
 
     /** These columns are written only if some kanban has a value for them. */
-    static final List<String> TRAILING = List.of(
+    static final List<String> TRAILING_COLUMNS = List.of(
             "toService", "toDevice", "dataPath", "fileList", "priorSuccess", "startAt", "finishAt", "entered", "left");
 
     private static final String METADATA = "metadata";
-    private static final Pattern POSITION = Pattern.compile("\\d{1,9}");
-    private static final Pattern SPECIAL = Pattern.compile("[\\\\.]");
+    private static final Pattern LIST_INDEX = Pattern.compile("\\d{1,9}");
+    private static final Pattern NEEDS_ESCAPE = Pattern.compile("[\\\\.]");
 
     private CsvColumns() {}
 
@@ -39,37 +39,37 @@ final class CsvColumns {
     static Map<String, Json> toColumns(Json entry) {
         Map<String, Json> values = new LinkedHashMap<>();
         // Omit a trailing column whose value is empty or false.
-        Stream.concat(LEADING.stream(), TRAILING.stream())
-                .filter(name -> !List.of("", "[]", "false").contains(entry.text(name)) || LEADING.contains(name))
+        Stream.concat(LEADING_COLUMNS.stream(), TRAILING_COLUMNS.stream())
+                .filter(name -> !List.of("", "[]", "false").contains(entry.text(name)) || LEADING_COLUMNS.contains(name))
                 .forEach(name -> values.put(name, entry.at(name)));
         entry.at(METADATA).fields().forEach((name, value) -> {
-            boolean reserved = isEntryField(name) || name.equals(METADATA);
-            flatten((reserved ? METADATA + "." : "") + escaped(name), value, values);
+            boolean isReserved = isEntryField(name) || name.equals(METADATA);
+            flatten((isReserved ? METADATA + "." : "") + escape(name), value, values);
         });
         return values;
     }
 
     /** Parses a column name into a path within an entry. Field names are strings, and list indexes are integers. */
-    static List<Object> path(String column) {
+    static List<Object> parsePath(String column) {
         if (isEntryField(column)) {
             return List.of(column);
         }
         List<Object> path = new ArrayList<>(List.of(METADATA));
-        String rest = column.startsWith(METADATA + ".") ? column.substring(METADATA.length() + 1) : column;
-        StringBuilder name = new StringBuilder();
-        boolean escaped = false;
-        for (int i = 0; i <= rest.length(); i++) {
-            if (i == rest.length() || rest.charAt(i) == '.') {
-                boolean position =
-                        !escaped && path.size() > 1 && POSITION.matcher(name).matches();
-                path.add(position ? (Object) Integer.valueOf(name.toString()) : name.toString());
-                name.setLength(0);
-                escaped = false;
-            } else if (rest.charAt(i) == '\\' && i + 1 < rest.length()) {
-                escaped = true;
-                name.append(rest.charAt(++i));
+        String metadataPath = column.startsWith(METADATA + ".") ? column.substring(METADATA.length() + 1) : column;
+        StringBuilder segment = new StringBuilder();
+        boolean hasEscape = false;
+        for (int i = 0; i <= metadataPath.length(); i++) {
+            if (i == metadataPath.length() || metadataPath.charAt(i) == '.') {
+                boolean isIndex =
+                        !hasEscape && path.size() > 1 && LIST_INDEX.matcher(segment).matches();
+                path.add(isIndex ? (Object) Integer.valueOf(segment.toString()) : segment.toString());
+                segment.setLength(0);
+                hasEscape = false;
+            } else if (metadataPath.charAt(i) == '\\' && i + 1 < metadataPath.length()) {
+                hasEscape = true;
+                segment.append(metadataPath.charAt(++i));
             } else {
-                name.append(rest.charAt(i));
+                segment.append(metadataPath.charAt(i));
             }
         }
         return path;
@@ -78,41 +78,41 @@ final class CsvColumns {
     /**
      * Builds an entry from the values of a row.
      *
-     * @param values the values by their {@link #path}
+     * @param values the values by their {@link #parsePath}
      * @throws IllegalArgumentException if the paths conflict
      */
-    static Json entry(Map<List<Object>, Json> values) {
-        return subtree(List.copyOf(values.entrySet()), 0);
+    static Json toEntry(Map<List<Object>, Json> values) {
+        return buildSubtree(List.copyOf(values.entrySet()), 0);
     }
 
     /** Builds the subtree for values whose paths share their first {@code depth} segments. */
-    private static Json subtree(List<Map.Entry<List<Object>, Json>> values, int depth) {
+    private static Json buildSubtree(List<Map.Entry<List<Object>, Json>> values, int depth) {
         if (values.size() == 1 && values.getFirst().getKey().size() == depth) {
             return values.getFirst().getValue();
         }
         Map<String, List<Map.Entry<List<Object>, Json>>> byName = new LinkedHashMap<>();
-        TreeMap<Integer, List<Map.Entry<List<Object>, Json>>> byPosition = new TreeMap<>();
+        TreeMap<Integer, List<Map.Entry<List<Object>, Json>>> byIndex = new TreeMap<>();
         for (Map.Entry<List<Object>, Json> value : values) {
             if (value.getKey().size() == depth) {
                 throw conflict(value.getKey(), depth, "has a value and parts of its own");
-            } else if (value.getKey().get(depth) instanceof Integer position) {
-                byPosition.computeIfAbsent(position, _ -> new ArrayList<>()).add(value);
+            } else if (value.getKey().get(depth) instanceof Integer index) {
+                byIndex.computeIfAbsent(index, _ -> new ArrayList<>()).add(value);
             } else {
                 byName.computeIfAbsent((String) value.getKey().get(depth), _ -> new ArrayList<>())
                         .add(value);
             }
         }
-        if (byPosition.isEmpty()) {
+        if (byIndex.isEmpty()) {
             Map<String, Json> fields = new LinkedHashMap<>();
-            byName.forEach((name, group) -> fields.put(name, subtree(group, depth + 1)));
+            byName.forEach((name, group) -> fields.put(name, buildSubtree(group, depth + 1)));
             return new Json.Obj(fields);
         }
-        if (!byName.isEmpty() || byPosition.lastKey() != byPosition.size() - 1) {
+        if (!byName.isEmpty() || byIndex.lastKey() != byIndex.size() - 1) {
             throw conflict(
                     values.getFirst().getKey(), depth, "is a list, so its columns must count from 0 without a gap");
         }
-        return new Json.Arr(byPosition.values().stream()
-                .map(group -> subtree(group, depth + 1))
+        return new Json.Arr(byIndex.values().stream()
+                .map(group -> buildSubtree(group, depth + 1))
                 .toList());
     }
 
@@ -128,17 +128,17 @@ final class CsvColumns {
         }
         value.fields()
                 .forEach((name, inner) -> flatten(
-                        column + (POSITION.matcher(name).matches() ? ".\\" : ".") + escaped(name), inner, values));
+                        column + (LIST_INDEX.matcher(name).matches() ? ".\\" : ".") + escape(name), inner, values));
         for (int i = 0; i < value.items().size(); i++) {
             flatten(column + "." + i, value.items().get(i), values);
         }
     }
 
-    private static String escaped(String name) {
-        return SPECIAL.matcher(name).replaceAll("\\\\$0");
+    private static String escape(String name) {
+        return NEEDS_ESCAPE.matcher(name).replaceAll("\\\\$0");
     }
 
     private static boolean isEntryField(String name) {
-        return LEADING.contains(name) || TRAILING.contains(name);
+        return LEADING_COLUMNS.contains(name) || TRAILING_COLUMNS.contains(name);
     }
 }

@@ -32,22 +32,22 @@ final class CsvReader {
     private static final Pattern AT_COLUMN =
             Pattern.compile("(?i)(?:^|([,;\t|]))[\" \u00A0]*at[\" \u00A0]*(?:([,;\t|])|$)");
 
-    private static final List<String> REQUIRED = List.of("at", "service");
+    private static final List<String> REQUIRED_COLUMNS = List.of("at", "service");
 
     private final Path file;
     private final Optional<ZoneId> zone;
     /** The time of each microservice's last row, to detect unsorted rows. */
-    private final Map<String, Instant> latest = new HashMap<>();
+    private final Map<String, Instant> lastTimeByService = new HashMap<>();
 
-    private CsvRows rows = new CsvRows(',');
+    private CsvRows rowParser = new CsvRows(',');
     /**
      * The path of each column within an entry. An unnamed column has an empty path. Empty until the header is found.
      */
-    private List<List<Object>> paths = List.of();
+    private List<List<Object>> columnPaths = List.of();
     /** Whether the file has AION's own format, in which {@code 1,5} is a string and spaces are significant. */
-    private boolean verbatim;
+    private boolean isNativeFormat;
 
-    private @Nullable Set<Character> decimalMarks;
+    private @Nullable Set<Character> decimalSeparators;
 
     /** Creates a reader. {@code zone} applies to times without an offset. */
     CsvReader(Path file, Optional<ZoneId> zone) {
@@ -62,80 +62,80 @@ final class CsvReader {
      * @throws IllegalArgumentException if the row is invalid
      */
     Optional<Json> readLine(String line) {
-        if (paths.isEmpty()) {
-            seekHeader(line);
+        if (columnPaths.isEmpty()) {
+            tryReadHeader(line);
             return Optional.empty();
         }
-        List<String> row = cells(rows.parseLine(line));
-        return row.stream().allMatch(String::isEmpty) ? Optional.empty() : Optional.of(entry(row));
+        List<String> row = trimCells(rowParser.parseLine(line));
+        return row.stream().allMatch(String::isEmpty) ? Optional.empty() : Optional.of(toEntry(row));
     }
 
     /** Returns the error to report if the file ends after the current line. */
     Optional<String> errorAtEnd() {
-        if (rows.isWithinCell()) {
+        if (rowParser.isWithinCell()) {
             return Optional.of("a quote is not closed");
         }
-        return paths.isEmpty() ? Optional.of("no row names the columns at and service") : Optional.empty();
+        return columnPaths.isEmpty() ? Optional.of("no row names the columns at and service") : Optional.empty();
     }
 
-    /** Detects the delimiter and sets {@link #paths} if this line completes a header with the required columns. */
-    private void seekHeader(String line) {
-        if (!rows.isWithinCell()) {
-            Matcher at = AT_COLUMN.matcher(line);
-            if (!at.find() || (at.group(1) == null && at.group(2) == null)) {
+    /** Detects the delimiter and sets {@link #columnPaths} if this line completes a header with the required columns. */
+    private void tryReadHeader(String line) {
+        if (!rowParser.isWithinCell()) {
+            Matcher matcher = AT_COLUMN.matcher(line);
+            if (!matcher.find() || (matcher.group(1) == null && matcher.group(2) == null)) {
                 return;
             }
-            rows = new CsvRows(at.group(at.group(1) == null ? 2 : 1).charAt(0));
+            rowParser = new CsvRows(matcher.group(matcher.group(1) == null ? 2 : 1).charAt(0));
         }
-        List<String> header = rows.parseLine(line);
-        verbatim = rows.delimiter == ',' && header.containsAll(CsvColumns.LEADING);
-        List<String> names = new ArrayList<>(cells(header));
+        List<String> header = rowParser.parseLine(line);
+        isNativeFormat = rowParser.delimiter == ',' && header.containsAll(CsvColumns.LEADING_COLUMNS);
+        List<String> names = new ArrayList<>(trimCells(header));
         // Accept the required columns in any case, such as "At".
-        REQUIRED.stream()
-                .filter(needed -> !names.contains(needed))
-                .forEach(needed -> names.replaceAll(name -> name.equalsIgnoreCase(needed) ? needed : name));
-        if (names.containsAll(REQUIRED)) {
-            paths = names.stream()
-                    .map(name -> name.isEmpty() ? List.of() : CsvColumns.path(CsvValues.text(name)))
+        REQUIRED_COLUMNS.stream()
+                .filter(required -> !names.contains(required))
+                .forEach(required -> names.replaceAll(name -> name.equalsIgnoreCase(required) ? required : name));
+        if (names.containsAll(REQUIRED_COLUMNS)) {
+            columnPaths = names.stream()
+                    .map(name -> name.isEmpty() ? List.of() : CsvColumns.parsePath(CsvValues.parseString(name)))
                     .toList();
             Set<List<Object>> seen = new HashSet<>();
-            if (!paths.stream().allMatch(path -> path.isEmpty() || seen.add(path))) {
+            if (!columnPaths.stream().allMatch(path -> path.isEmpty() || seen.add(path))) {
                 throw new IllegalArgumentException("two columns have the same name");
             }
         }
     }
 
-    private List<String> cells(List<String> row) {
-        return verbatim ? row : row.stream().map(SpreadsheetCells::trimmed).toList();
+    private List<String> trimCells(List<String> row) {
+        return isNativeFormat ? row : row.stream().map(SpreadsheetCells::trim).toList();
     }
 
     /** Converts a row to an entry, and supplies a missing connection key, id and flow. */
-    private Json entry(List<String> row) {
-        if (row.stream().skip(paths.size()).anyMatch(cell -> !cell.isEmpty())) {
-            throw new IllegalArgumentException("this row has " + row.size() + " cells, the first has " + paths.size());
+    private Json toEntry(List<String> row) {
+        if (row.stream().skip(columnPaths.size()).anyMatch(cell -> !cell.isEmpty())) {
+            throw new IllegalArgumentException("this row has " + row.size() + " cells, the first has " + columnPaths.size());
         }
         Map<List<Object>, Json> values = new LinkedHashMap<>();
-        for (int i = 0; i < Math.min(row.size(), paths.size()); i++) {
-            List<Object> path = paths.get(i);
+        for (int i = 0; i < Math.min(row.size(), columnPaths.size()); i++) {
+            List<Object> path = columnPaths.get(i);
             String cell = row.get(i);
             if (!path.isEmpty()) {
-                CsvValues.read(verbatim ? cell : SpreadsheetCells.normalize(cell, () -> decimalMark(cell)))
+                CsvValues.parse(isNativeFormat ? cell : SpreadsheetCells.normalize(cell, () -> guessDecimalSeparator(cell)))
                         .ifPresent(value -> values.put(path, value));
             }
         }
         values.putIfAbsent(List.of("key"), Json.of(Kanban.DEFAULT_KEY));
-        Json entry = CsvColumns.entry(values);
+        Json entry = CsvColumns.toEntry(values);
         if (entry.text("service").isEmpty()) {
             throw new IllegalArgumentException("service is empty");
         }
-        Instant at = SpreadsheetCells.time(entry.text("at"), zone);
-        if (latest.put(entry.text("service"), at) instanceof Instant before && at.isBefore(before)) {
+        Instant sentAt = SpreadsheetCells.parseTime(entry.text("at"), zone);
+        if (lastTimeByService.put(entry.text("service"), sentAt) instanceof Instant previous && sentAt.isBefore(previous)) {
             throw new IllegalArgumentException(
                     "this row is older than one above it; sort the rows by at, oldest first");
         }
-        entry = entry.with("at", Json.of(at.toString()));
+        entry = entry.with("at", Json.of(sentAt.toString()));
         if (entry.at("id").isNull()) {
-            entry = entry.with("id", Json.of(KanbanId.first(Clock.fixed(at, ZoneOffset.UTC))));
+            entry = entry.with("id", Json.of(KanbanId.first(Clock.fixed(sentAt, ZoneOffset.UTC))));
         }
         return entry.at("flow").isNull() ? entry.with("flow", entry.at("id")) : entry;
     }
@@ -144,29 +144,29 @@ final class CsvReader {
      * Guesses the decimal separator of an ambiguous cell such as 1.234, from the other numbers in the whole file. If
      * they are inconclusive, assumes a point in a comma-separated file.
      */
-    private Optional<Character> decimalMark(String cell) {
-        if (decimalMarks == null) {
-            decimalMarks = marksInFile();
+    private Optional<Character> guessDecimalSeparator(String cell) {
+        if (decimalSeparators == null) {
+            decimalSeparators = scanDecimalSeparators();
         }
-        if (decimalMarks.size() == 1) {
-            return decimalMarks.stream().findFirst();
+        if (decimalSeparators.size() == 1) {
+            return decimalSeparators.stream().findFirst();
         }
-        return rows.delimiter == ',' && cell.contains(".") ? Optional.of('.') : Optional.empty();
+        return rowParser.delimiter == ',' && cell.contains(".") ? Optional.of('.') : Optional.empty();
     }
 
-    private Set<Character> marksInFile() {
-        Set<Character> found = new HashSet<>();
-        CsvRows all = new CsvRows(rows.delimiter);
-        try (TextLines lines = new TextLines(file)) {
-            for (String line = lines.next(); line != null; line = lines.next()) {
-                cells(all.parseLine(line)).stream()
-                        .map(SpreadsheetCells::decimalMarks)
-                        .filter(marks -> marks.size() == 1)
-                        .forEach(found::addAll);
+    private Set<Character> scanDecimalSeparators() {
+        Set<Character> separators = new HashSet<>();
+        CsvRows parser = new CsvRows(rowParser.delimiter);
+        try (TextLineReader lines = new TextLineReader(file)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                trimCells(parser.parseLine(line)).stream()
+                        .map(SpreadsheetCells::possibleDecimalSeparators)
+                        .filter(candidates -> candidates.size() == 1)
+                        .forEach(separators::addAll);
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("the rest of the file can't be read as UTF-8", e);
         }
-        return found;
+        return separators;
     }
 }

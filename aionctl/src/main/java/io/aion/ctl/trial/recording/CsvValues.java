@@ -27,14 +27,14 @@ final class CsvValues {
 
     private CsvValues() {}
 
-    static String write(Json value) {
+    static String format(Json value) {
         if (value instanceof Json.Text(String text)) {
             return NEEDS_ESCAPE.matcher(text).matches()
-                            || !SpreadsheetCells.decimalMarks(text).isEmpty()
+                            || !SpreadsheetCells.possibleDecimalSeparators(text).isEmpty()
                     ? "'" + text
                     : text;
         }
-        return JsonWriter.line(value);
+        return JsonWriter.compact(value);
     }
 
     /**
@@ -42,18 +42,18 @@ final class CsvValues {
      *
      * @throws IllegalArgumentException if the cell starts like JSON but is invalid
      */
-    static Optional<Json> read(String cell) {
+    static Optional<Json> parse(String cell) {
         if (cell.isEmpty()) {
             return Optional.empty();
         }
         if (KEYWORD.matcher(cell).matches()) {
             return Optional.of(JsonReader.read(cell.toLowerCase(Locale.ROOT)));
         }
-        return Optional.of(JSON_VALUE.matcher(cell).matches() ? JsonReader.read(cell) : Json.of(text(cell)));
+        return Optional.of(JSON_VALUE.matcher(cell).matches() ? JsonReader.read(cell) : Json.of(parseString(cell)));
     }
 
     /** Reads a cell as a string, removing a leading apostrophe. */
-    static String text(String cell) {
+    static String parseString(String cell) {
         return cell.startsWith("'") ? cell.substring(1) : cell;
     }
 }

@@ -27,26 +27,26 @@ final class CsvWriter {
 
     static void write(Recording recording, Path file) throws IOException {
         // The first pass collects the columns, and the second writes the rows.
-        Set<String> found = new LinkedHashSet<>(CsvColumns.LEADING);
+        Set<String> usedColumns = new LinkedHashSet<>(CsvColumns.LEADING_COLUMNS);
         recording.read(entry -> {
-            found.addAll(CsvColumns.toColumns(entry).keySet());
-            if (found.size() > MAX_COLUMNS) {
+            usedColumns.addAll(CsvColumns.toColumns(entry).keySet());
+            if (usedColumns.size() > MAX_COLUMNS) {
                 throw CommandFailedException.refused("the metadata has more than " + MAX_COLUMNS
                         + " fields; choose one --service, or save as .jsonl");
             }
         });
         List<String> columns = Stream.concat(
-                        found.stream().filter(column -> !CsvColumns.TRAILING.contains(column)),
-                        CsvColumns.TRAILING.stream().filter(found::contains))
+                        usedColumns.stream().filter(column -> !CsvColumns.TRAILING_COLUMNS.contains(column)),
+                        CsvColumns.TRAILING_COLUMNS.stream().filter(usedColumns::contains))
                 .toList();
         try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
             // Without a byte order mark, Excel reads UTF-8 in the system's code page.
             out.print('\uFEFF');
-            out.print(row(columns.stream().map(column -> CsvValues.write(Json.of(column)))));
+            out.print(formatRow(columns.stream().map(column -> CsvValues.format(Json.of(column)))));
             recording.read(entry -> {
                 Map<String, Json> values = CsvColumns.toColumns(entry);
-                out.print(row(columns.stream()
-                        .map(column -> values.get(column) instanceof Json value ? CsvValues.write(value) : "")));
+                out.print(formatRow(columns.stream()
+                        .map(column -> values.get(column) instanceof Json value ? CsvValues.format(value) : "")));
             });
             if (out.checkError()) {
                 throw new IOException("is the disk full?");
@@ -54,7 +54,7 @@ final class CsvWriter {
         }
     }
 
-    private static String row(Stream<String> cells) {
+    private static String formatRow(Stream<String> cells) {
         return cells.map(cell -> NEEDS_QUOTES.matcher(cell).find() ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
                 .collect(Collectors.joining(",", "", "\r\n"));
     }

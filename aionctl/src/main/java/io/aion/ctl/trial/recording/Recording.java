@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 public interface Recording {
 
     /** Passes each entry to the consumer, oldest first, and returns the time up to which the recording is complete. */
-    Instant read(Consumer<Json> entry);
+    Instant read(Consumer<Json> consumer);
 
     /** Returns the part between {@code from} (inclusive) and {@code to} (exclusive). */
     Recording between(Instant from, Instant to);

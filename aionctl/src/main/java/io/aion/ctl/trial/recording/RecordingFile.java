@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 public final class RecordingFile implements Recording {
 
-    private static final String HINT = "aionctl get kanban --save FILE writes a recording";
+    private static final String USAGE_HINT = "aionctl get kanban --save FILE writes a recording";
 
     private static final String TIME_ERROR = "at must be a time with its zone, such as 2026-01-31T10:20:30Z";
 
@@ -60,30 +60,30 @@ public final class RecordingFile implements Recording {
      */
     @Override
     public Instant read(Consumer<Json> consumer) {
-        Instant last = Instant.EPOCH;
+        Instant latest = Instant.EPOCH;
         CsvReader csvReader = new CsvReader(file, zone);
-        boolean csv = isCsv(file);
+        boolean isCsvFile = isCsv(file);
         long lineNumber = 0;
-        try (TextLines lines = new TextLines(file)) {
-            for (String line = lines.next(); line != null; line = lines.next()) {
+        try (TextLineReader lines = new TextLineReader(file)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 lineNumber++;
                 progress = lines.progress();
-                Json json;
-                Instant at;
+                Json entry;
+                Instant sentAt;
                 try {
-                    json = (csv ? csvReader.readLine(line) : jsonLine(line)).orElse(null);
-                    if (json == null) {
+                    entry = (isCsvFile ? csvReader.readLine(line) : parseJsonLine(line)).orElse(null);
+                    if (entry == null) {
                         continue;
                     }
-                    at = Entries.sentAt(json);
+                    sentAt = RecordingEntries.sentAt(entry);
                 } catch (IllegalArgumentException | DateTimeParseException e) {
                     throw parseError(
                             lineNumber,
                             e instanceof DateTimeParseException ? TIME_ERROR : String.valueOf(e.getMessage()));
                 }
-                if (!at.isBefore(from) && at.isBefore(to)) {
-                    last = at.isAfter(last) ? at : last;
-                    consumer.accept(json);
+                if (!sentAt.isBefore(from) && sentAt.isBefore(to)) {
+                    latest = sentAt.isAfter(latest) ? sentAt : latest;
+                    consumer.accept(entry);
                 }
             }
         } catch (CharacterCodingException e) {
@@ -92,20 +92,20 @@ public final class RecordingFile implements Recording {
             String reason = e instanceof NoSuchFileException ? "there is no such file" : e.toString();
             throw CommandFailedException.usage("'" + file + "' can't be read: " + reason);
         }
-        if (csv && csvReader.errorAtEnd().orElse(null) instanceof String why) {
-            throw parseError(lineNumber, why);
+        if (isCsvFile && csvReader.errorAtEnd().orElse(null) instanceof String reason) {
+            throw parseError(lineNumber, reason);
         }
-        return last;
+        return latest;
     }
 
-    private static Optional<Json> jsonLine(String line) {
+    private static Optional<Json> parseJsonLine(String line) {
         return line.isBlank() ? Optional.empty() : Optional.of(JsonReader.read(line));
     }
 
-    private CommandFailedException parseError(long line, String why) {
+    private CommandFailedException parseError(long lineNumber, String reason) {
         return new CommandFailedException(
                 ExitCode.WRONG_FILE,
-                file + ":" + line + ": error: not a recorded kanban: " + Table.printable(why) + " (" + HINT + ")");
+                file + ":" + lineNumber + ": error: not a recorded kanban: " + Table.printable(reason) + " (" + USAGE_HINT + ")");
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class RecordingFile implements Recording {
         if (!files.stream().allMatch(Files::isRegularFile)) {
             return Optional.empty();
         }
-        List<String> names = Entries.fileNames(entry);
+        List<String> names = RecordingEntries.fileNames(entry);
         for (int i = 0; i < files.size(); i++) {
             Path copy = folder.resolve(names.get(i));
             Files.createDirectories(copy.getParent());

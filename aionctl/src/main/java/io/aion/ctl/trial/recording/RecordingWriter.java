@@ -22,20 +22,20 @@ public final class RecordingWriter {
 
     private final Recording recording;
     private final Path file;
-    private final boolean withFiles;
-    private final SortedSet<String> services = new TreeSet<>();
-    private long written;
-    private long skipped;
+    private final boolean includesFiles;
+    private final SortedSet<String> senders = new TreeSet<>();
+    private long writtenCount;
+    private long skippedCount;
 
     /**
      * Creates a writer.
      *
-     * @param withFiles whether to also copy each kanban's files into the folder {@code FILE.files}
+     * @param includesFiles whether to also copy each kanban's files into the folder {@code FILE.files}
      */
-    public RecordingWriter(Recording recording, Path file, boolean withFiles) {
+    public RecordingWriter(Recording recording, Path file, boolean includesFiles) {
         this.recording = recording;
         this.file = file;
-        this.withFiles = withFiles;
+        this.includesFiles = includesFiles;
     }
 
     /**
@@ -45,42 +45,42 @@ public final class RecordingWriter {
      */
     public void write() {
         try {
-            Path lines = temporary();
-            try (Writer out = Files.newBufferedWriter(lines)) {
+            Path jsonLinesFile = createTempFile();
+            try (Writer out = Files.newBufferedWriter(jsonLinesFile)) {
                 recording.read(entry -> {
-                    if (Entries.isKanban(entry)) {
+                    if (RecordingEntries.isKanban(entry)) {
                         write(entry, out);
                     }
                 });
             }
-            Path complete = lines;
+            Path finishedFile = jsonLinesFile;
             if (RecordingFile.isCsv(file)) {
-                complete = temporary();
-                CsvWriter.write(new RecordingFile(lines), complete);
-                Files.delete(lines);
+                finishedFile = createTempFile();
+                CsvWriter.write(new RecordingFile(jsonLinesFile), finishedFile);
+                Files.delete(jsonLinesFile);
             }
-            Files.move(complete, file, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(finishedFile, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException | UncheckedIOException e) {
             throw CommandFailedException.usage("'" + file + "' can't be written: " + e);
         }
     }
 
     /** Returns the number of kanban that were written. */
-    public long written() {
-        return written;
+    public long writtenCount() {
+        return writtenCount;
     }
 
     /** Returns the number of kanban that were skipped because their files no longer exist. */
-    public long skipped() {
-        return skipped;
+    public long skippedCount() {
+        return skippedCount;
     }
 
     /** Returns the senders of the written kanban. */
-    public SortedSet<String> services() {
-        return services;
+    public SortedSet<String> senders() {
+        return senders;
     }
 
-    private Path temporary() throws IOException {
+    private Path createTempFile() throws IOException {
         Path path = Files.createTempFile(file.toAbsolutePath().getParent(), ".recording-", "");
         path.toFile().deleteOnExit();
         return path;
@@ -88,22 +88,22 @@ public final class RecordingWriter {
 
     private void write(Json entry, Writer out) {
         try {
-            Json line = entry;
-            if (withFiles && !entry.items("fileList").isEmpty()) {
-                String folder = file.getFileName() + ".files/" + (written + skipped + 1);
+            Json savedEntry = entry;
+            if (includesFiles && !entry.items("fileList").isEmpty()) {
+                String folder = file.getFileName() + ".files/" + (writtenCount + skippedCount + 1);
                 Optional<List<String>> names = recording.copyFiles(entry, file.resolveSibling(folder));
                 if (names.isEmpty()) {
-                    skipped++;
+                    skippedCount++;
                     return;
                 }
-                line = entry.with("dataPath", Json.of(folder))
+                savedEntry = entry.with("dataPath", Json.of(folder))
                         .with(
                                 "fileList",
                                 new Json.Arr(names.get().stream().map(Json::of).toList()));
             }
-            out.append(JsonWriter.line(line)).append('\n');
-            services.add(entry.text("service"));
-            written++;
+            out.append(JsonWriter.compact(savedEntry)).append('\n');
+            senders.add(entry.text("service"));
+            writtenCount++;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -20,19 +20,19 @@ import java.util.Optional;
  * The starting point of a dry run or replay over a time span of the log. The state of the rules (built-in microservices
  * such as alarms) is rebuilt from a snapshot and the kanban logged after it.
  *
- * @param known whether the state can be rebuilt; if not, the rules start empty
+ * @param isStateKnown whether the state can be rebuilt; if not, the rules start empty
  * @param readFrom the time from which to read the log
- * @param knownFrom if the state can't be rebuilt, the earliest later start time for which it can
+ * @param nextKnownStart if the state can't be rebuilt, the earliest later start time for which it can
  */
-public record SpanStart(boolean known, StartState state, Instant readFrom, Optional<Instant> knownFrom) {
+public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom, Optional<Instant> nextKnownStart) {
 
-    private static final String SNAPSHOTS = "/api/board/snapshots";
+    private static final String SNAPSHOTS_PATH = "/api/board/snapshots";
 
     /** How long before a snapshot to start reading, to include kanban that were still queued at that time. */
     private static final Duration QUEUE_MARGIN = Duration.ofMinutes(1);
 
     /** Returns a starting point at which the rules start empty. */
-    public static SpanStart unknown(Instant from) {
+    public static SpanStart withoutState(Instant from) {
         return new SpanStart(false, StartState.NONE, from, Optional.empty());
     }
 
@@ -41,70 +41,70 @@ public record SpanStart(boolean known, StartState state, Instant readFrom, Optio
      * time. If no snapshot is usable, the result has no state.
      */
     public static SpanStart find(AionApi api, Instant from) {
-        List<Json> all = snapshots(api);
+        List<Json> snapshots = fetchSnapshots(api);
         // The index of the last snapshot at or before `from`, or -1 if all are later.
-        int last = (int) all.stream()
+        int lastIndex = (int) snapshots.stream()
                         .filter(snapshot -> !timeOf(snapshot).isAfter(from))
                         .count()
                 - 1;
-        List<Json> candidates = all.subList(Math.max(0, last), all.size());
+        List<Json> candidates = snapshots.subList(Math.max(0, lastIndex), snapshots.size());
         // Find the snapshots that are older than the log: the kanban that followed them may have expired.
-        List<Json> beforeLog = candidates.stream()
-                .takeWhile(snapshot -> !logReaches(api, timeOf(snapshot)))
+        List<Json> olderThanLog = candidates.stream()
+                .takeWhile(snapshot -> !hasKanbanBefore(api, timeOf(snapshot)))
                 .toList();
         // A snapshot after `from` is usable only if it is "blank": no rule had earlier state. Snapshots older than the
         // log are usable only if they are "idle": no rule had consumed a kanban since it started.
         if (candidates.isEmpty()
-                || (last < 0 && !candidates.getFirst().at("blank").isTrue())
-                || !beforeLog.stream().allMatch(snapshot -> snapshot.at("idle").isTrue())) {
+                || (lastIndex < 0 && !candidates.getFirst().at("blank").isTrue())
+                || !olderThanLog.stream().allMatch(snapshot -> snapshot.at("idle").isTrue())) {
             return new SpanStart(
                     false,
                     StartState.NONE,
                     from,
-                    candidates.stream().skip(beforeLog.size()).findFirst().map(SpanStart::timeOf));
+                    candidates.stream().skip(olderThanLog.size()).findFirst().map(SpanStart::timeOf));
         }
-        Instant at = timeOf(candidates.getFirst());
-        return new SpanStart(true, read(api, at), last < 0 ? from : at.minus(QUEUE_MARGIN), Optional.empty());
+        Instant snapshotTime = timeOf(candidates.getFirst());
+        return new SpanStart(true, fetchState(api, snapshotTime), lastIndex < 0 ? from : snapshotTime.minus(QUEUE_MARGIN), Optional.empty());
     }
 
-    private static List<Json> snapshots(AionApi api) {
+    private static List<Json> fetchSnapshots(AionApi api) {
         try {
-            return api.get(SNAPSHOTS).items();
+            return api.get(SNAPSHOTS_PATH).items();
         } catch (CommandFailedException e) {
             // Continue without snapshots: older versions of AION have none, and Redis may be unreachable.
-            if (e.exit() == ExitCode.INTERRUPTED) {
+            if (e.exitCode() == ExitCode.INTERRUPTED) {
                 throw e;
             }
             return List.of();
         }
     }
 
-    private static boolean logReaches(AionApi api, Instant time) {
+    private static boolean hasKanbanBefore(AionApi api, Instant time) {
         return !api.get("/api/kanban?limit=1&to=" + time).items("kanban").isEmpty();
     }
 
-    private static StartState read(AionApi api, Instant at) {
+    private static StartState fetchState(AionApi api, Instant snapshotTime) {
         Map<Instance, StartState.RuleInstanceState> rules = new HashMap<>();
-        for (Json rule : api.get(SNAPSHOTS + "/" + at.toEpochMilli()).items()) {
+        for (Json rule : api.get(SNAPSHOTS_PATH + "/" + snapshotTime.toEpochMilli()).items()) {
             Map<String, StateEntry> entries = new HashMap<>();
             rule.at("entries")
                     .fields()
                     .forEach((name, entry) -> entries.put(
                             name,
                             new StateEntry(
-                                    PlainValues.fields(entry.at("value")),
+                                    PlainValues.toMap(entry.at("value")),
                                     asLong(entry.at("due")),
                                     entry.at("evictable").isTrue())));
-            Map<String, Instant> taken = new HashMap<>();
+            Map<String, Instant> lastSentAtBySender = new HashMap<>();
             rule.at("taken")
                     .fields()
                     .forEach((sender, micros) ->
-                            taken.put(sender, Instant.EPOCH.plus(asLong(micros), ChronoUnit.MICROS)));
+                            lastSentAtBySender.put(sender, Instant.EPOCH.plus(asLong(micros), ChronoUnit.MICROS)));
             rules.put(
                     new Instance(rule.text("instance", "service"), (int) asLong(rule.at("instance", "number"))),
-                    new StartState.RuleInstanceState(rule.text("kind"), entries, taken));
+                    new StartState.RuleInstanceState(rule.text("kind"), entries, lastSentAtBySender));
         }
-        return new StartState(at, rules);
+        return new StartState(snapshotTime, rules);
     }
 
     private static Instant timeOf(Json snapshot) {

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 final class SpreadsheetCells {
 
     /** The number pattern for each decimal separator. Digits with a leading zero, such as 007, are text. */
-    private static final Map<Character, Pattern> NUMBERS = Map.of('.', number('.', ','), ',', number(',', '.'));
+    private static final Map<Character, Pattern> NUMBER_PATTERNS = Map.of('.', numberPattern('.', ','), ',', numberPattern(',', '.'));
 
-    private static final Map<String, String> BOOLEANS = Map.of(
+    private static final Map<String, String> LOCALIZED_BOOLEANS = Map.of(
             "WAHR", "true", "FALSCH", "false", "VRAI", "true", "FAUX", "false", "VERDADERO", "true", "FALSO", "false");
-    private static final Pattern DAY_FIRST = Pattern.compile("^(\\d\\d?)\\.(\\d\\d?)\\.(\\d{4})");
+    private static final Pattern DAY_FIRST_DATE = Pattern.compile("^(\\d\\d?)\\.(\\d\\d?)\\.(\\d{4})");
     /**
      * Matches times such as {@code 2026/1/31 10:20:30,5 +09:00}. Groups 1 to 6 are year to second, 7 the fraction, and
      * 8 the zone.
@@ -38,7 +38,7 @@ final class SpreadsheetCells {
     private SpreadsheetCells() {}
 
     /** Trims spaces, including non-breaking ones. */
-    static String trimmed(String cell) {
+    static String trim(String cell) {
         return OUTER_SPACES.matcher(cell).replaceAll("");
     }
 
@@ -46,52 +46,52 @@ final class SpreadsheetCells {
      * Returns each decimal separator (point or comma) with which the cell is a valid number. For example, 12 and 1,234
      * are valid with both, and 1,5 only with the comma.
      */
-    static List<Character> decimalMarks(String cell) {
+    static List<Character> possibleDecimalSeparators(String cell) {
         return Stream.of('.', ',')
-                .filter(mark -> NUMBERS.get(mark) instanceof Pattern form
-                        && form.matcher(cell).matches())
+                .filter(separator -> NUMBER_PATTERNS.get(separator) instanceof Pattern pattern
+                        && pattern.matcher(cell).matches())
                 .toList();
     }
 
     /**
      * Normalizes a cell to the format that {@link CsvValues} reads.
      *
-     * @param tableMark supplies the decimal separator that the file's other numbers use, if known
+     * @param fileSeparator supplies the decimal separator that the file's other numbers use, if known
      */
-    static String normalize(String cell, Supplier<Optional<Character>> tableMark) {
-        List<Character> marks = decimalMarks(cell);
-        if (marks.isEmpty()) {
-            return BOOLEANS.getOrDefault(cell, cell);
+    static String normalize(String cell, Supplier<Optional<Character>> fileSeparator) {
+        List<Character> separators = possibleDecimalSeparators(cell);
+        if (separators.isEmpty()) {
+            return LOCALIZED_BOOLEANS.getOrDefault(cell, cell);
         }
         // A number such as 1,234 is ambiguous, so the file's other numbers decide.
-        char mark = marks.size() == 1 || !(cell.contains(".") || cell.contains(","))
-                ? marks.getFirst()
-                : tableMark
+        char separator = separators.size() == 1 || !(cell.contains(".") || cell.contains(","))
+                ? separators.getFirst()
+                : fileSeparator
                         .get()
                         .orElseThrow(
                                 () -> new IllegalArgumentException(
                                         cell
                                                 + " may have a decimal mark or one between thousands; add a 0 to its decimals, or remove the mark"));
         // Remove the thousands separators, and use an ASCII minus and a decimal point.
-        return cell.replace('−', '-').replaceAll("[^-+0-9eE" + mark + "]", "").replace(mark, '.');
+        return cell.replace('−', '-').replaceAll("[^-+0-9eE" + separator + "]", "").replace(separator, '.');
     }
 
     /** Parses a date and time. {@code zone} applies if the cell has no offset. */
-    static Instant time(String cell, Optional<ZoneId> zone) {
-        Matcher time = TIME.matcher(DAY_FIRST.matcher(cell).replaceFirst("$3-$2-$1"));
+    static Instant parseTime(String cell, Optional<ZoneId> zone) {
+        Matcher matcher = TIME.matcher(DAY_FIRST_DATE.matcher(cell).replaceFirst("$3-$2-$1"));
         String error = "at must be a time with its zone, such as 2026-01-31T10:20:30Z, not '" + cell + "'";
-        if (!time.matches()) {
+        if (!matcher.matches()) {
             throw new IllegalArgumentException(error);
         }
         int[] parts = IntStream.rangeClosed(1, 6)
-                .map(i -> time.group(i) == null ? 0 : Integer.parseInt(time.group(i)))
+                .map(i -> matcher.group(i) == null ? 0 : Integer.parseInt(matcher.group(i)))
                 .toArray();
         // Pad the fraction to nine digits.
-        int nanos = time.group(7) == null ? 0 : Integer.parseInt((time.group(7) + "00000000").substring(0, 9));
+        int nanos = matcher.group(7) == null ? 0 : Integer.parseInt((matcher.group(7) + "00000000").substring(0, 9));
         try {
-            ZoneId cellZone = time.group(8) == null
+            ZoneId cellZone = matcher.group(8) == null
                     ? zone.orElseThrow(() -> new IllegalArgumentException(error + "; or give services.yml a timeZone"))
-                    : ZoneId.of(time.group(8).toUpperCase(Locale.ROOT));
+                    : ZoneId.of(matcher.group(8).toUpperCase(Locale.ROOT));
             return LocalDateTime.of(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5], nanos)
                     .atZone(cellZone)
                     .toInstant();
@@ -101,7 +101,7 @@ final class SpreadsheetCells {
     }
 
     /** Builds a pattern for numbers such as {@code -1,234.5e3}. Apostrophes and spaces may also separate thousands. */
-    private static Pattern number(char decimal, char thousands) {
+    private static Pattern numberPattern(char decimal, char thousands) {
         return Pattern.compile(
                 "[-−]?(?:0|[1-9]\\d*|[1-9]\\d{0,2}(?:[%c'’\\h]\\d{3}){1,2})(?:[%c]\\d+)?(?:[eE][-+]?\\d+)?"
                         .formatted(thousands, decimal));

@@ -78,7 +78,7 @@ class CsvRecordingTest {
                     .toList();
 
             assertThat(read(table(entries)))
-                    .isEqualTo(entries.stream().map(Entries::toKanban).toList());
+                    .isEqualTo(entries.stream().map(RecordingEntries::toKanban).toList());
         });
     }
 
@@ -102,7 +102,7 @@ class CsvRecordingTest {
                     charset);
 
             assertThat(read(file)).singleElement().satisfies(kanban -> {
-                assertThat(kanban.time()).isEqualTo(Instant.parse("2026-03-01T00:00:00Z"));
+                assertThat(kanban.eventTime()).isEqualTo(Instant.parse("2026-03-01T00:00:00Z"));
                 assertThat(kanban.kanban().metadata()).isEqualTo(Map.of("raw", 21_000L, "on", true, "名前", "007"));
             });
         }
@@ -122,10 +122,10 @@ class CsvRecordingTest {
             Path file = Files.writeString(folder.resolve("a.csv"), table.replace(";", delimiter));
             List<OutputKanban> kanban = new ArrayList<>();
             new RecordingFile(file, Optional.of(ZoneId.of("Europe/Berlin")))
-                    .read(entry -> kanban.add(Entries.toKanban(entry)));
+                    .read(entry -> kanban.add(RecordingEntries.toKanban(entry)));
 
             assertThat(kanban)
-                    .extracting(one -> one.sender().service() + " " + one.time())
+                    .extracting(one -> one.sender().service() + " " + one.eventTime())
                     .containsExactly("press 2026-03-01T08:00:00Z", "press 2026-03-01T08:00:01.500Z");
             assertThat(kanban)
                     .extracting(one -> one.kanban().metadata())
@@ -167,7 +167,7 @@ class CsvRecordingTest {
         try {
             Path lines = Files.write(
                     folder.resolve("day.jsonl"),
-                    entries.stream().map(JsonWriter::line).toList());
+                    entries.stream().map(JsonWriter::compact).toList());
             new RecordingWriter(new RecordingFile(lines), table, false).write();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -177,7 +177,7 @@ class CsvRecordingTest {
 
     private static List<OutputKanban> read(Path file) {
         List<OutputKanban> kanban = new ArrayList<>();
-        new RecordingFile(file).read(entry -> kanban.add(Entries.toKanban(entry)));
+        new RecordingFile(file).read(entry -> kanban.add(RecordingEntries.toKanban(entry)));
         return kanban;
     }
 

@@ -1,0 +1,133 @@
+package io.aion.ctl.command.file;
+
+import io.aion.catalog.Trait;
+import io.aion.ctl.CommandFailedException;
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.output.Table;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.lists.LimitsFile;
+import io.aion.lists.ListFile;
+import io.aion.lists.MachineList;
+import io.aion.lists.TagList;
+import io.aion.lists.TagRanges;
+import io.aion.services.Microservice;
+import io.aion.services.NamedFiles;
+import io.aion.services.ReadyMade;
+import io.aion.services.ServicesFile;
+import io.aion.services.split.SplitFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Validates the CSV lists that a {@code services.yml} refers to: machines, tags (the values to read from a machine) and
+ * alarm limits.
+ */
+final class CsvListValidator {
+
+    private CsvListValidator() {}
+
+    /**
+     * Prints the errors and warnings of each list, and warnings about screens (generated dashboards) that can't show
+     * all machines. A missing list is only a warning, because the device may have it.
+     *
+     * @throws CommandFailedException if a list has errors
+     */
+    static void validate(Env env, Path folder, SplitFile splitFile) {
+        ServicesFile file = splitFile.overview();
+        Set<String> messages = new LinkedHashSet<>();
+        Map<String, List<String>> ignoredColumns = new LinkedHashMap<>();
+        String firstInvalidList = "";
+        for (Microservice service : file.microservices().values()) {
+            for (String name : NamedFiles.ofSettings(service)) {
+                try {
+                    if (parseList(folder, name, service, file).orElse(null) instanceof ListFile list) {
+                        messages.addAll(list.faults());
+                        messages.addAll(list.ignoredRows());
+                        messages.addAll(list instanceof LimitsFile limits ? limits.notes() : List.of());
+                        // One file may be both a tag list and a list of limits. Warn only about columns that every use
+                        // ignores.
+                        ignoredColumns.computeIfAbsent(name, _ -> new ArrayList<>(list.ignoredColumns()))
+                                .retainAll(list.ignoredColumns());
+                        firstInvalidList = firstInvalidList.isEmpty() && !list.errors().isEmpty() ? name : firstInvalidList;
+                    }
+                } catch (IOException e) {
+                    messages.add(name + ": warning: it can't be read here, so it is not checked");
+                }
+            }
+        }
+        ignoredColumns.values().removeIf(List::isEmpty);
+        ignoredColumns.forEach((name, columns) ->
+                messages.add(name + ": warning: AION ignores these columns: " + String.join(", ", columns)));
+        splitFile.own().ifPresent(ownFile -> messages.addAll(new ScreenWarnings(folder, ownFile).list()));
+        splitFile.workers().values().forEach(part -> messages.addAll(new ScreenWarnings(folder, part.file()).list()));
+        messages.forEach(fault -> env.printErr(Table.printable(fault)));
+        if (!firstInvalidList.isEmpty()) {
+            throw new CommandFailedException(ExitCode.WRONG_FILE, firstInvalidList + " has errors");
+        }
+    }
+
+    /** Parses a list. Returns empty for another kind of file, such as a model. */
+    private static Optional<ListFile> parseList(Path folder, String name, Microservice service, ServicesFile file)
+            throws IOException {
+        ReadyMade readyMade = service.readyMade().orElseThrow();
+        if (LimitsFile.namedBy(service).isPresent()) {
+            LimitsFile limits = LimitsFile.of(name, Files.readAllBytes(folder.resolve(name)));
+            namesSentTo(service, file, folder).ifPresent(limits::warnOfUnknownNames);
+            limits.warnOfTypes(TagRanges.of(folder, file, service));
+            return Optional.of(limits);
+        }
+        if (!readyMade.has(Trait.REACHES_MACHINE)) {
+            return Optional.empty();
+        }
+        byte[] content = Files.readAllBytes(folder.resolve(name));
+        // The file that the setting "machines" names is the machine list. Any other file is a tag list.
+        return readyMade.settings().get("machines") instanceof String path
+                        && NamedFiles.normalize(path.replace("$(" + NamedFiles.VARIABLE + ")", "."))
+                                .anyMatch(name::equals)
+                ? Optional.of(MachineList.of(name, content, readyMade))
+                : Optional.of(TagList.of(name, content, readyMade));
+    }
+
+    /**
+     * Returns the machine and tag names that may reach an alarm rule, to detect misspelt names in its limits. The
+     * result may contain too much: it has the senders' names, their setting keys and units, and every cell of their
+     * lists.
+     *
+     * <p>Returns empty if the names can't be determined, because a sender is not a machine connector, or its list is
+     * missing.
+     */
+    private static Optional<Set<String>> namesSentTo(Microservice alarm, ServicesFile file, Path folder) {
+        Set<String> names = new HashSet<>();
+        for (String senderName : new Wiring(file, Set.of()).senders(alarm.name())) {
+            Microservice sender = file.microservice(senderName).orElseThrow();
+            if (!sender.has(Trait.REACHES_MACHINE)) {
+                return Optional.empty();
+            }
+            names.add(senderName);
+            sender.readyMade().orElseThrow().values().forEach((path, value) -> {
+                names.addAll(List.of(path.split("\\.")));
+                if (path.startsWith("units.")) {
+                    names.add(value);
+                }
+            });
+            for (String listName : NamedFiles.ofSettings(sender)) {
+                try {
+                    ListFile.allCells(Files.readAllBytes(folder.resolve(listName))).forEach(names::add);
+                } catch (IOException e) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of(names).filter(_ -> !names.isEmpty());
+    }
+}

@@ -1,0 +1,209 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Interprets and formats AION's response to a submitted services.yml: its errors, warnings and changes. */
+public final class FileResponse {
+
+    private static final int MAX_NAMES_SHOWN = 10;
+
+    private final Json body;
+    private final String fileName;
+
+    FileResponse(Json body, String fileName) {
+        this.body = body;
+        this.fileName = fileName;
+    }
+
+    Json json() {
+        return body;
+    }
+
+    boolean stopsAllServices() {
+        return body.at("endsEverything").isTrue();
+    }
+
+    /** Returns the names of the workers on which the change stops every microservice, if there are any. */
+    Optional<String> fullyStoppedWorkers() {
+        List<String> names = body.items("workers").stream()
+                .filter(worker -> worker.at("endsEverything").isTrue())
+                .map(worker -> worker.text("name"))
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(joinNames(names));
+    }
+
+    /** Returns the names of the microservices in the previous file. */
+    String previousServiceNames() {
+        return joinNames(body.items("pipelineBefore").stream()
+                .map(entry -> entry.text("name"))
+                .toList());
+    }
+
+    /**
+     * Returns a warning if services.yml refers to files in the user's local folder, but AION will look for them in
+     * another folder.
+     */
+    Optional<String> folderWarning(Path localFolder) {
+        return folderMismatch("paths", localFolder).map(text -> Table.printable(fileName) + ": warning: " + text);
+    }
+
+    /**
+     * Like {@link #folderWarning}, but only for the files that a {@code command} of services.yml needs and that AION's
+     * folder lacks.
+     */
+    Optional<String> missingProgramsWarning(Path localFolder) {
+        return folderMismatch("missing", localFolder);
+    }
+
+    /**
+     * Describes the paths that exist in the local folder, but are missing or another file in AION's services folder.
+     * Returns empty if there are none.
+     *
+     * @param field the list of paths to check in the response
+     */
+    private Optional<String> folderMismatch(String field, Path localFolder) {
+        String servicesDir = body.text("servicesDir", "folder");
+        List<String> localOnly = body.items("servicesDir", field).stream()
+                .map(Json::text)
+                .filter(path -> Files.exists(localFolder.resolve(path))
+                        && !isSameFile(localFolder.resolve(path), Path.of(servicesDir, path)))
+                .toList();
+        return localOnly.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Table.printable("AION looks for " + joinNames(localOnly) + " in " + servicesDir
+                        + " (AION_SERVICES_DIR), not in " + localFolder
+                        + " (copy them there, write absolute paths, or start AION"
+                        + " with this file: make run SERVICES=FILE, or aion run FILE)"));
+    }
+
+    static boolean isSameFile(Path first, Path second) {
+        try {
+            return Files.isSameFile(first, second);
+        } catch (IOException e) {
+            return false; // the file is missing, or AION runs on another machine
+        }
+    }
+
+    private static String joinNames(List<String> names) {
+        return Table.printable(String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES_SHOWN))))
+                + (names.size() > MAX_NAMES_SHOWN ? " and " + (names.size() - MAX_NAMES_SHOWN) + " more" : "");
+    }
+
+    /** Returns the addresses of the pages and ports that the file defines. */
+    List<String> addresses() {
+        return body.items("addresses").stream()
+                .map(Json::text)
+                .map(Table::printable)
+                .toList();
+    }
+
+    public boolean hasErrors() {
+        return body.items("faults").stream().anyMatch(FileResponse::isError);
+    }
+
+    /** Returns whether any device, microservice or route changes. */
+    boolean hasChanges() {
+        return !body.items("changes").isEmpty();
+    }
+
+    /** Returns whether the file's text changes, even if only in a comment. */
+    boolean hasTextChanged() {
+        return body.at("changed").isTrue();
+    }
+
+    /** Prints errors and warnings to standard error, as {@code file:line:column: message} with the local file name. */
+    public void printFaults(Env env) {
+        body.items("faults").forEach(fault -> env.printErr(format(fileName, fault)));
+    }
+
+    static String format(String file, Json fault) {
+        String hint = fault.text("hint");
+        return Table.printable(file + ":" + fault.text("line") + ":"
+                + fault.text("column") + ": "
+                + fault.text("severity").toLowerCase(Locale.ROOT) + ": "
+                + fault.text("message")
+                + (hint.isEmpty() ? "" : " (" + hint + ")"));
+    }
+
+    static boolean isError(Json fault) {
+        return fault.text("severity").equalsIgnoreCase("error");
+    }
+
+    /** Returns the names of the workers whose configuration changes. */
+    List<String> changedWorkers() {
+        return body.items("workers").stream()
+                .map(worker -> worker.text("name"))
+                .toList();
+    }
+
+    /**
+     * Returns one line per change. In a fleet, changes are grouped by device, and workers with equal changes share a
+     * group.
+     */
+    List<String> changeLines() {
+        List<String> ownChanges = formatChanges(body);
+        if (changedWorkers().isEmpty()) {
+            return ownChanges;
+        }
+        Map<List<String>, String> namesByChanges = new LinkedHashMap<>();
+        body.items("workers")
+                .forEach(worker ->
+                        namesByChanges.merge(formatChanges(worker), worker.text("name"), (names, name) -> names + ", " + name));
+        List<String> lines = new ArrayList<>(ownChanges.isEmpty() ? List.of() : section("this device", ownChanges));
+        namesByChanges.forEach((changes, names) -> lines.addAll(section(names, changes)));
+        return lines;
+    }
+
+    private static List<String> section(String devices, List<String> changes) {
+        Stream<String> lines = changes.isEmpty() ? Stream.of("no microservice changes") : changes.stream();
+        return Stream.concat(Stream.of(Table.printable("on " + devices + ":")), lines.map(line -> "  " + line))
+                .toList();
+    }
+
+    private static List<String> formatChanges(Json device) {
+        return device.items("changes").stream()
+                // A worker's "part" is the services.yml that the master generates for it. Skip the entry that says only
+                // that a part has changed, because the worker's changes have their own section.
+                .filter(change -> !change.text("subject").equals("device")
+                        || !change.text("key").equals("part"))
+                .map(FileResponse::format)
+                .map(Table::printable)
+                .toList();
+    }
+
+    /** Formats a change as in a diff, for example {@code + edge camera -(default)-> detector}. */
+    private static String format(Json change) {
+        if (change instanceof Json.Text text) {
+            // A plain string is already formatted.
+            return text.value();
+        }
+        String kind = change.text("kind");
+        String before = change.text("before");
+        String after = change.text("after");
+        String name = change.text("name");
+        String key = change.text("key");
+        String sign = kind.equals("ADDED") ? "+ " : kind.equals("REMOVED") ? "- " : "~ ";
+        if (change.text("subject").equals("edge")) {
+            return sign + "edge " + name + " -(" + key + ")-> " + (kind.equals("REMOVED") ? before : after);
+        }
+        String label = sign + change.text("subject") + (name.isEmpty() ? "" : " " + name);
+        return switch (kind) {
+            case "RENAMED" -> label + " renamed from " + before;
+            case "ADDED" -> label + (key.isEmpty() ? "" : " " + key + ": " + after);
+            case "REMOVED" -> label + (key.isEmpty() ? "" : " " + key + ": " + before);
+            default -> label + " " + key + ": " + before + " -> " + after;
+        };
+    }
+}

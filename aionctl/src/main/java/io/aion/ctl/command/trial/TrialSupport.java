@@ -1,0 +1,101 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.CommandFailedException;
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.recording.SpanStart;
+import io.aion.services.DevicePart;
+import io.aion.services.ServicesFile;
+import io.aion.services.split.OfflineFile;
+import io.aion.services.split.SplitFile;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Helpers for the commands {@code try} and {@code replay}, which both run logged kanban through a local copy of the
+ * pipeline.
+ */
+final class TrialSupport {
+
+    private TrialSupport() {}
+
+    /** Fetches the services.yml in effect, with its secrets. Masked secrets would look like changes. */
+    static String fetchCurrentFile(AionApi api) {
+        return api.getText("/api/file", true);
+    }
+
+    /** Parses the services.yml in effect, and returns the pipeline of one device. */
+    static Wiring parseCurrent(String yamlText, Optional<String> device) {
+        Set<String> workers = device.map(Set::of).orElse(Set.of());
+        return wiringOf(
+                OfflineFile.readAccepted(yamlText.getBytes(StandardCharsets.UTF_8), "services.yml", workers)
+                        .split(),
+                device);
+    }
+
+    /** Returns the pipeline of the given worker, or of this device if no worker is given. */
+    static Wiring wiringOf(SplitFile splitFile, Optional<String> device) {
+        ServicesFile file = device.map(splitFile.workers()::get)
+                .map(DevicePart::file)
+                .or(splitFile::own)
+                .orElseThrow(() -> new CommandFailedException(
+                        ExitCode.WRONG_FILE,
+                        "the file in effect has errors: " + splitFile.faults().getFirst()));
+        return new Wiring(file, Set.of());
+    }
+
+    /** Throws {@link CommandFailedException} if one of the names is not a microservice of the file. */
+    static void requireKnown(Collection<String> names, Wiring wiring) {
+        for (String name : names) {
+            if (!wiring.services().containsKey(name)) {
+                throw CommandFailedException.refused("there is no microservice '" + name + "'"
+                        + wiring.file().suggestionFor(name));
+            }
+        }
+    }
+
+    /**
+     * Looks up the saved state from which the rules start, such as raised alarms. Warns if a rule keeps state, but no
+     * saved state is available.
+     *
+     * @param servicesToRun the names of the microservices that aionctl will run
+     * @param leadTime how long before {@code from} the rules must start
+     */
+    static SpanStart findStart(Env env, AionApi api, Wiring wiring, Set<String> servicesToRun, Instant from, Duration leadTime) {
+        List<String> statefulRules =
+                servicesToRun.stream().filter(wiring::keepsState).sorted().toList();
+        if (statefulRules.isEmpty()) {
+            return SpanStart.withoutState(from.minus(leadTime));
+        }
+        SpanStart start = SpanStart.find(api, from.minus(leadTime));
+        if (!start.isStateKnown()) {
+            env.printErr("warning: AION does not know what " + String.join(", ", statefulRules)
+                    + " remembered before this span, so an alarm that was raised or a field that was kept is missing"
+                    + start.nextKnownStart()
+                            .map(time -> ". It knows that for --since " + time.plus(leadTime))
+                            .orElse(""));
+        }
+        return start;
+    }
+
+    /**
+     * Warns that the user's programs will run, because AION can't prevent their side effects. Returns whether any such
+     * program will run.
+     */
+    static boolean warnOfPrograms(Env env, Wiring wiring, Set<String> servicesToRun) {
+        List<String> programs = servicesToRun.stream().filter(wiring::isProgram).toList();
+        if (!programs.isEmpty()) {
+            env.printErr("These programs of yours will run, with AION_TRIAL=true and a RabbitMQ of their own: "
+                    + String.join(", ", programs) + ". What they do elsewhere is real.");
+            env.err().flush();
+        }
+        return !programs.isEmpty();
+    }
+}

@@ -1,0 +1,107 @@
+package io.aion.ctl.create;
+
+import io.aion.services.Fault;
+import io.aion.services.ParsedServices;
+import io.aion.services.change.MicroserviceAppender;
+import io.aion.services.parser.ServicesParser;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Adds a new microservice's entry to the services.yml in a folder. */
+final class ServicesFileEditor {
+
+    /**
+     * The line that starts a microservice together with AION. Otherwise its first kanban would have to wait minutes for
+     * the first-time setup.
+     */
+    static final String STARTUP_LINE = "  startup: yes";
+
+    private final Path file;
+    private final Optional<byte[]> content;
+    private final ParsedServices parsed;
+
+    private ServicesFileEditor(Path file, Optional<byte[]> content) {
+        this.file = file;
+        this.content = content;
+        this.parsed = ServicesParser.parseAccepted(
+                content.orElse("microservices: {}\n".getBytes(StandardCharsets.UTF_8)), file.toString());
+    }
+
+    /** Reads services.yml or else project.yml, in the same order as AION. Neither needs to exist. */
+    static ServicesFileEditor read(Path folder) throws IOException {
+        Path services = folder.resolve("services.yml");
+        Path project = folder.resolve("project.yml");
+        Path file = !Files.exists(services) && Files.exists(project) ? project : services;
+        return new ServicesFileEditor(file, Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty());
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Returns the errors that prevent adding a microservice with this name. */
+    List<String> validate(String name) {
+        if (parsed.file().isEmpty()) {
+            return parsed.faults().stream()
+                    .filter(fault -> fault.severity() == Fault.Severity.ERROR)
+                    .map(Fault::toString)
+                    .toList();
+        }
+        return parsed.file().get().microservices().keySet().stream()
+                .filter(other -> other.equals(name))
+                .map(other -> file + " has a microservice '" + other + "' already; use another name")
+                .toList();
+    }
+
+    /** Returns whether the file configures this microservice to run the given built-in connector. */
+    boolean isReadyMade(String name, String readyMade) {
+        return parsed.file()
+                .flatMap(services -> services.microservice(name))
+                .flatMap(service -> service.readyMadeProgram())
+                .equals(Optional.of(readyMade));
+    }
+
+    /** Returns the default entry for services.yml. The first line is not indented. */
+    static List<String> defaultEntryLines(String name, Language language) {
+        List<String> lines = new ArrayList<>(List.of(
+                MicroserviceAppender.key(name) + ":", "  command: [./" + name + "/run]", STARTUP_LINE, "  always: yes"));
+        if (language == Language.PYTHON) {
+            lines.add("  fromFolder: yes   # on Kubernetes. Remove it to use an image of its own");
+        }
+        lines.addAll(List.of(
+                "  nextService:",
+                "    # Who receives what it finishes: [{name: recorder}]. An empty list ends the flow.",
+                "    default: []",
+                "    alert: []"));
+        return lines;
+    }
+
+    /** Appends the entry, creating the file if necessary. Returns false if the user must insert it by hand. */
+    boolean appendEntry(String name, List<String> lines) throws IOException {
+        if (content.isEmpty()) {
+            String text = Stream.concat(
+                            Stream.of("microservices:"), lines.stream().map(line -> "  " + line))
+                    .reduce("", (result, line) -> result + line + "\n");
+            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+            return true;
+        }
+        byte[] oldContent = content.get();
+        Optional<byte[]> newContent = MicroserviceAppender.append(oldContent, name, lines);
+        if (newContent.isPresent()) {
+            // Append only the new bytes, so that the existing content is never rewritten.
+            Files.write(
+                    file,
+                    Arrays.copyOfRange(newContent.get(), oldContent.length, newContent.get().length),
+                    StandardOpenOption.APPEND);
+        }
+        return newContent.isPresent();
+    }
+}

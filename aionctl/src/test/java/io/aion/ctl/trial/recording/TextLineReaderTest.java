@@ -1,0 +1,26 @@
+package io.aion.ctl.trial.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TextLineReaderTest {
+
+    @Test
+    void aLineBreakMayFallOnTheEndOfTheBuffer(@TempDir Path folder) throws IOException {
+        int count = 100_000;
+        for (String line : List.of("ab\r", "a\r\n", "ab\n")) {
+            try (TextLineReader lines = new TextLineReader(Files.writeString(folder.resolve("lines"), line.repeat(count)))) {
+                for (int i = 0; i < count; i++) {
+                    assertThat(lines.readLine()).isEqualTo(line);
+                }
+                assertThat(lines.readLine()).isNull();
+            }
+        }
+    }
+}
