@@ -18,7 +18,7 @@ import org.springframework.core.type.AnnotationMetadata;
 /** Runs all services that {@code config/services.txt} lists in a single process. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
-@Import(AllInOne.Services.class)
+@Import(AllInOne.ServiceImportSelector.class)
 public class AllInOne {
 
     public static void main(String[] args) {
@@ -35,10 +35,10 @@ public class AllInOne {
         return new SharedLog(address, clock);
     }
 
-    static final class Services implements ImportSelector {
+    static final class ServiceImportSelector implements ImportSelector {
 
         @Override
-        public String[] selectImports(AnnotationMetadata importing) {
+        public String[] selectImports(AnnotationMetadata metadata) {
             return AionService.all().stream().map(AionService::configuration).toArray(String[]::new);
         }
     }
