@@ -5,11 +5,11 @@ import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.logs.LogsConfiguration;
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;
-import io.aion.avis.logs.journal.Journal;
+import io.aion.avis.logs.journal.JournalImporter;
 import io.aion.avis.logs.journal.JournalSettings;
-import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.lines.LogRetention;
 import io.aion.avis.logs.output.OutputFeed;
-import io.aion.avis.logs.queue.LogQueue;
+import io.aion.avis.logs.queue.LogQueueConsumer;
 import io.aion.avis.logs.queue.QueueSettings;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.page.PageFiles;
@@ -61,7 +61,7 @@ public class AvisBackendConfiguration {
     }
 
     @Bean
-    Retention logRetention(AvisBackendProperties properties) {
+    LogRetention logRetention(AvisBackendProperties properties) {
         return properties.logs().retention();
     }
 
@@ -93,7 +93,7 @@ public class AvisBackendConfiguration {
 
     @Bean
     TroubleReader troubleReader(ServiceLocations services) {
-        return new TroubleReader(() -> services.of("send-anything"));
+        return new TroubleReader(() -> services.addressOf("send-anything"));
     }
 
     /** In all-in-one, the other services share this process's port, which is known once the web server has started. */
@@ -112,8 +112,8 @@ public class AvisBackendConfiguration {
             LogWriter writer,
             OutputFeed output,
             ForwardServer forward,
-            LogQueue queue,
-            Journal journal,
+            LogQueueConsumer queue,
+            JournalImporter journal,
             Picker picker,
             UserPages pages) {
         Map<String, Supplier<String>> problems = Map.of(
@@ -133,8 +133,8 @@ public class AvisBackendConfiguration {
                 pages::problem);
         return () -> {
             Health.Builder health = Health.up();
-            problems.forEach((name, problem) -> {
-                String message = problem.get();
+            problems.forEach((name, problemSupplier) -> {
+                String message = problemSupplier.get();
                 if (!message.isEmpty()) {
                     health.withDetail(name, message);
                 }

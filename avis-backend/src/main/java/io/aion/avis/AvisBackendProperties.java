@@ -5,7 +5,7 @@ import static io.aion.spring.SettingRules.positive;
 import io.aion.avis.gateway.ApiGatewaySettings;
 import io.aion.avis.logs.forward.ForwardSettings;
 import io.aion.avis.logs.journal.JournalSettings;
-import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.lines.LogRetention;
 import io.aion.avis.logs.queue.QueueSettings;
 import io.aion.avis.picks.state.PickLimits;
 import io.aion.messaging.BrokerAddress;
@@ -84,8 +84,8 @@ public record AvisBackendProperties(
             positive("aion.avis-backend.logs.store-timeout", storeTimeout.toMillis());
         }
 
-        Retention retention() {
-            return new Retention(maxAge.toMillis(), maxSize.toBytes());
+        LogRetention retention() {
+            return new LogRetention(maxAge.toMillis(), maxSize.toBytes());
         }
     }
 
@@ -226,11 +226,11 @@ public record AvisBackendProperties(
             @DefaultValue("35m") Duration silence) {
 
         public Gateway {
-            address("service-broker", serviceBroker);
-            address("status-kanban", statusKanban);
-            address("kanban-replicator", kanbanReplicator);
-            address("data-sweeper", dataSweeper);
-            address("send-anything", sendAnything);
+            validateAddress("service-broker", serviceBroker);
+            validateAddress("status-kanban", statusKanban);
+            validateAddress("kanban-replicator", kanbanReplicator);
+            validateAddress("data-sweeper", dataSweeper);
+            validateAddress("send-anything", sendAnything);
             positive("aion.avis-backend.gateway.calls", calls);
             positive("aion.avis-backend.gateway.connect-within", connectWithin.toMillis());
             positive("aion.avis-backend.gateway.answer-within", answerWithin.toMillis());
@@ -251,10 +251,10 @@ public record AvisBackendProperties(
                     silence);
         }
 
-        private static void address(String service, URI address) {
-            boolean http = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
+        private static void validateAddress(String service, URI address) {
+            boolean isHttp = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
             Assert.isTrue(
-                    http && address.getHost() != null && !address.toString().endsWith("/"),
+                    isHttp && address.getHost() != null && !address.toString().endsWith("/"),
                     "aion.avis-backend.gateway." + service
                             + " must be an address such as http://host:11080, without a slash at its end, not '"
                             + address

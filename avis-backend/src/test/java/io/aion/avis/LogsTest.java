@@ -3,9 +3,9 @@ package io.aion.avis;
 import static io.aion.avis.Service.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
@@ -51,9 +51,9 @@ class LogsTest {
         service = new Service(Composed.class, home, "--aion.mongodb.url=" + TestMongo.insteadOf(store.url()) + "/logs");
         List<LogLine> lines = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
-            lines.add(line("reader", i % 10 == 0 ? Level.ERROR : Level.INFO, i, "read Label " + i));
+            lines.add(line("reader", i % 10 == 0 ? LineLevel.ERROR : LineLevel.INFO, i, "read Label " + i));
             if (i % 10 == 0) {
-                lines.add(line("counter", Level.NONE, i, "count " + i));
+                lines.add(line("counter", LineLevel.NONE, i, "count " + i));
             }
         }
         write(lines.subList(0, 100));
@@ -66,8 +66,8 @@ class LogsTest {
         store.close();
     }
 
-    private static LogLine line(String name, Level level, int second, String text) {
-        return new LogLine(name, 1, Output.ANY, level, BEGIN + 1_000L * second, text);
+    private static LogLine line(String name, LineLevel level, int second, String text) {
+        return new LogLine(name, 1, StandardStream.ANY, level, BEGIN + 1_000L * second, text);
     }
 
     private static void write(List<LogLine> lines) throws Exception {
@@ -162,7 +162,7 @@ class LogsTest {
                 service.request("/api/logs/events?service=late&level=error").build(), BodyHandlers.ofInputStream());
         try (BufferedReader events = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
             assertThat(events.readLine()).isEqualTo(":");
-            write(List.of(line("late", Level.INFO, 0, "no"), line("late", Level.ERROR, 0, "<b>yes</b>\n\u0007")));
+            write(List.of(line("late", LineLevel.INFO, 0, "no"), line("late", LineLevel.ERROR, 0, "<b>yes</b>\n\u0007")));
             assertThat(events.readLine()).isEmpty();
             assertThat(events.readLine()).isEqualTo("event: lines");
             JsonNode news = JsonMapper.shared().readTree(events.readLine().substring("data: ".length()));

@@ -4,9 +4,9 @@ import static io.aion.avis.Service.assertProblem;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.Wanted;
@@ -68,8 +68,8 @@ class PicksTest {
                 .map(text -> new LogLine(
                         name,
                         number,
-                        Output.ANY,
-                        text.startsWith("ERROR") ? Level.ERROR : Level.INFO,
+                        StandardStream.ANY,
+                        text.startsWith("ERROR") ? LineLevel.ERROR : LineLevel.INFO,
                         System.currentTimeMillis(),
                         text))
                 .toList();

@@ -76,7 +76,7 @@ public final class LogFollower implements AutoCloseable {
                     reason = "unexpected: " + e;
                 }
                 report(reason);
-                handler.interrupted();
+                handler.onFailure();
                 if (closing.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
                     break;
                 }
@@ -111,12 +111,12 @@ public final class LogFollower implements AutoCloseable {
 
     /** Reads with a consumer of its own until it can join a {@link SharedLog}. Returns null if it is closed first. */
     private @Nullable TailListener readAlone() throws LogUnavailableException, IOException, InterruptedException {
-        Start start = handler.start();
+        Start start = handler.startPoint();
         try (LogSubscription subscription = reader.open(start)) {
             if (subscription.wasRecreated()) {
-                handler.recreated();
+                handler.onRecreated();
             }
-            handler.opened(subscription.missed());
+            handler.onOpened(subscription.missed());
             log.info("{} reads the log, {}", reader.name(), describe(start));
             state = new LogState.Reading(clock.instant());
             LogEntry last = null;
@@ -150,7 +150,7 @@ public final class LogFollower implements AutoCloseable {
 
     private void handle(List<LogEntry> messages) throws IOException {
         if (messages.isEmpty()) {
-            handler.idle();
+            handler.onIdle();
             return;
         }
         // Unpack only a few messages at a time. A batch is never split, because a position cannot point inside it.

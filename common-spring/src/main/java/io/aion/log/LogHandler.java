@@ -11,7 +11,7 @@ public interface LogHandler {
      *
      * @throws IOException if a dependency is unavailable. The call is retried with backoff
      */
-    Start start() throws IOException;
+    Start startPoint() throws IOException;
 
     /**
      * Called when the log has been opened.
@@ -19,25 +19,25 @@ public interface LogHandler {
      * @param missed the number of entries that RabbitMQ dropped after the stored position; nonzero only for
      *     {@link Start.After}
      */
-    default void opened(long missed) {}
+    default void onOpened(long missed) {}
 
     /**
      * Called if the stream was deleted and recreated after the position of {@link Start.After} was stored. Entries may
      * have been lost.
      */
-    default void recreated() {}
+    default void onRecreated() {}
 
     /**
      * Called when a poll returns no entries.
      *
      * @throws IOException as for {@link #handle}
      */
-    default void idle() throws IOException {}
+    default void onIdle() throws IOException {}
 
     /**
      * Processes one or more entries, in log order.
      *
-     * @throws IOException if a dependency is unavailable. Reading then restarts from {@link #start}
+     * @throws IOException if a dependency is unavailable. Reading then restarts from {@link #startPoint}
      */
     void handle(List<LogEntry> entries) throws IOException;
 
@@ -47,7 +47,7 @@ public interface LogHandler {
     }
 
     /** Called after a failure, before the retry. {@link LogFollower#state} has the reason. */
-    default void interrupted() {}
+    default void onFailure() {}
 
     /** Called last, when the follower has been closed or has died. */
     default void stopped() {}

@@ -51,7 +51,7 @@ final class LogTail implements LogHandler {
     }
 
     @Override
-    public Start start() {
+    public Start startPoint() {
         return new Start.Now();
     }
 
@@ -73,7 +73,7 @@ final class LogTail implements LogHandler {
 
     /** Detaches all listeners, because the next entry may follow a gap. */
     @Override
-    public synchronized void interrupted() {
+    public synchronized void onFailure() {
         listeners.forEach(TailListener::fail);
         listeners.clear();
         recent.clear();
@@ -81,7 +81,7 @@ final class LogTail implements LogHandler {
 
     @Override
     public void stopped() {
-        interrupted();
+        onFailure();
     }
 
     /** Returns a listener for the entries after the position, or null if it is not among the recent entries. */

@@ -221,7 +221,7 @@ class LogFollowerTest {
         }
 
         @Override
-        public Start start() {
+        public Start startPoint() {
             return last == null ? first : new Start.After(last, first);
         }
 
@@ -240,17 +240,17 @@ class LogFollowerTest {
         }
 
         @Override
-        public void recreated() {
+        public void onRecreated() {
             madeAnew = true;
         }
 
         @Override
-        public void idle() {
+        public void onIdle() {
             idle = true;
         }
 
         @Override
-        public void interrupted() {
+        public void onFailure() {
             interruptions.add(CLOCK.instant());
         }
 

@@ -78,7 +78,7 @@ class LogTailTest {
     void nobodyReadsAcrossAnInterruption() {
         append(0, 2, 1);
         TailListener listener = join(0);
-        tail.interrupted();
+        tail.onFailure();
         append(7, 9, 1);
         assertThatExceptionOfType(LogUnavailableException.class).isThrownBy(() -> listener.next(NONE));
         assertThat(tail.join(position(1), SETTINGS)).isNull();

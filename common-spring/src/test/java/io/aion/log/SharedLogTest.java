@@ -217,18 +217,18 @@ class SharedLogTest {
         }
 
         @Override
-        public Start start() {
+        public Start startPoint() {
             Start oldest = new Start.Oldest();
             return entries.isEmpty() ? oldest : new Start.After(Position.of(entries.getLast()), oldest);
         }
 
         @Override
-        public void opened(long missed) {
+        public void onOpened(long missed) {
             opened++;
         }
 
         @Override
-        public void recreated() {
+        public void onRecreated() {
             madeAnew = true;
         }
 

@@ -90,7 +90,7 @@ public final class Replicator implements AutoCloseable {
     private final class StoreHandler implements LogHandler {
 
         @Override
-        public Start start() throws IOException {
+        public Start startPoint() throws IOException {
             try {
                 store.prepare();
                 flush();
@@ -102,7 +102,7 @@ public final class Replicator implements AutoCloseable {
         }
 
         @Override
-        public void opened(long missed) {
+        public void onOpened(long missed) {
             progress.recordMissed(missed);
         }
 
@@ -124,7 +124,7 @@ public final class Replicator implements AutoCloseable {
         }
 
         @Override
-        public void idle() throws IOException {
+        public void onIdle() throws IOException {
             try {
                 if (isFlushDue()) {
                     flush();
@@ -136,7 +136,7 @@ public final class Replicator implements AutoCloseable {
         }
 
         @Override
-        public void interrupted() {
+        public void onFailure() {
             watermark.interrupted();
             progress.recordRetry();
         }

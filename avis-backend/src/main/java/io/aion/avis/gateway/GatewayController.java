@@ -63,58 +63,58 @@ public final class GatewayController {
             "Allow");
 
     private final ApiGatewaySettings settings;
-    private final RelayedCalls calls;
+    private final ActiveRequests activeRequests;
 
     public GatewayController(ApiGatewaySettings settings) {
         this.settings = settings;
-        calls = new RelayedCalls(settings.calls());
+        activeRequests = new ActiveRequests(settings.maxConcurrentRequests());
     }
 
     /** Forwards every API request that avis-backend does not handle itself. */
     @RequestMapping("/api/**")
     public void handOn(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String path = request.getRequestURI().substring(request.getContextPath().length());
-        String service = Routes.service(path)
+        String service = GatewayRoutes.serviceFor(path)
                 .orElseThrow(() -> ProblemException.notFound("no service of AION has a call " + path));
-        ServiceRequest call = buildRequest(
+        ServiceRequest upstreamRequest = buildRequest(
                 request, Objects.requireNonNull(settings.addresses().get(service)), path);
-        calls.enter();
-        try (ServiceAnswer answer = send(call, service, ApiGuard.isReading(request))) {
+        activeRequests.register();
+        try (ServiceAnswer upstreamResponse = send(upstreamRequest, service, ApiGuard.isReading(request))) {
             // The target service writes the audit entry.
             AuditFilter.skip(request);
-            response.setStatus(answer.status());
-            RESPONSE_HEADERS.forEach(name -> answer.header(name).ifPresent(value -> response.setHeader(name, value)));
-            copy(answer.body(), response, service);
+            response.setStatus(upstreamResponse.status());
+            RESPONSE_HEADERS.forEach(name -> upstreamResponse.header(name).ifPresent(value -> response.setHeader(name, value)));
+            copyBody(upstreamResponse.body(), response, service);
         } finally {
-            calls.leave();
+            activeRequests.unregister();
         }
     }
 
     private ServiceRequest buildRequest(HttpServletRequest request, URI address, String path) throws IOException {
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
         // Buffer the body, because the services require its length. It is already limited to aion.api.max-body-bytes.
-        ServiceRequest call = new ServiceRequest(request.getMethod(), address + path + query, settings.answerWithin())
-                .connectTimeout(settings.connectWithin())
-                .readTimeout(settings.silence())
+        ServiceRequest upstreamRequest = new ServiceRequest(request.getMethod(), address + path + query, settings.responseTimeout())
+                .connectTimeout(settings.connectTimeout())
+                .readTimeout(settings.idleTimeout())
                 .body(request.getInputStream().readAllBytes());
         for (String name : REQUEST_HEADERS) {
             @Nullable String value = request.getHeader(name);
             if (value != null) {
-                call.header(name, value);
+                upstreamRequest.header(name, value);
             }
         }
-        return call.header(CallerHeaders.ADDRESS, CallerHeaders.address(request));
+        return upstreamRequest.header(CallerHeaders.ADDRESS, CallerHeaders.address(request));
     }
 
-    private ServiceAnswer send(ServiceRequest call, String service, boolean readOnly) {
+    private ServiceAnswer send(ServiceRequest upstreamRequest, String service, boolean isReadOnly) {
         try {
-            return call.send();
+            return upstreamRequest.send();
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("this call can't be handed on: " + e.getMessage());
         } catch (SocketTimeoutException e) {
             throw unavailable(
                     service,
-                    readOnly ? "does not answer in time" : "may still carry this out, but does not answer in time",
+                    isReadOnly ? "does not answer in time" : "may still carry this out, but does not answer in time",
                     e);
         } catch (IOException e) {
             throw unavailable(service, "does not answer", e);
@@ -129,7 +129,7 @@ public final class GatewayController {
     }
 
     /** Copies the response, and flushes each chunk so that server-sent events are not delayed. */
-    private static void copy(InputStream in, HttpServletResponse response, String service) throws IOException {
+    private static void copyBody(InputStream in, HttpServletResponse response, String service) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         OutputStream out = response.getOutputStream();
         // The first pass writes no bytes, but flushes the headers.
@@ -146,12 +146,12 @@ public final class GatewayController {
         }
     }
 
-    private static int readChunk(InputStream in, byte[] buffer, @Nullable String type, String service)
+    private static int readChunk(InputStream in, byte[] buffer, @Nullable String contentType, String service)
             throws IOException {
         try {
             return in.read(buffer);
         } catch (IOException e) {
-            if (type != null && type.startsWith("text/event-stream")) {
+            if (contentType != null && contentType.startsWith("text/event-stream")) {
                 LOG.debug("{} ended its events: {}", service, e.toString());
                 return -1;
             }
@@ -165,6 +165,6 @@ public final class GatewayController {
     /** Interrupts the open requests before the graceful shutdown starts to wait for them. */
     @EventListener
     public void closing(ContextClosedEvent event) {
-        calls.close();
+        activeRequests.close();
     }
 }

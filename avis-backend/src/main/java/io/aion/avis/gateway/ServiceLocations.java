@@ -8,5 +8,5 @@ import java.util.Optional;
 public interface ServiceLocations {
 
     /** Returns the address of a service named in config/services.txt, or empty if it is not known yet. */
-    Optional<URI> of(String service);
+    Optional<URI> addressOf(String service);
 }

@@ -3,18 +3,18 @@ package io.aion.avis.logs;
 import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;
-import io.aion.avis.logs.journal.Journal;
+import io.aion.avis.logs.journal.JournalImporter;
 import io.aion.avis.logs.journal.JournalSettings;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LineListener;
-import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.lines.LogRetention;
 import io.aion.avis.logs.output.OutputFeed;
-import io.aion.avis.logs.queue.LogQueue;
+import io.aion.avis.logs.queue.LogQueueConsumer;
 import io.aion.avis.logs.queue.QueueSettings;
 import io.aion.avis.logs.search.ErrorLineController;
 import io.aion.avis.logs.search.LineContextSearch;
 import io.aion.avis.logs.search.LineErasureController;
-import io.aion.avis.logs.search.LiveLines;
+import io.aion.avis.logs.search.LiveLineBroadcaster;
 import io.aion.avis.logs.search.LogController;
 import io.aion.avis.logs.search.LogSearch;
 import io.aion.avis.logs.store.LineErasure;
@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Import({
     StoreConfiguration.class,
     BlockIndex.class,
-    LiveLines.class,
+    LiveLineBroadcaster.class,
     LogSearch.class,
     LineContextSearch.class,
     LineErasure.class,
@@ -52,8 +52,8 @@ public class LogsConfiguration {
 
     @Bean(initMethod = "start")
     LogWriter logWriter(
-            LogStore store, BlockIndex index, Retention retention, List<LineListener> listeners, Clock clock) {
-        return new LogWriter(store, index, retention, clock, lines -> listeners.forEach(one -> one.accept(lines)));
+            LogStore store, BlockIndex index, LogRetention retention, List<LineListener> listeners, Clock clock) {
+        return new LogWriter(store, index, retention, clock, lines -> listeners.forEach(listener -> listener.accept(lines)));
     }
 
     @Bean(initMethod = "start")
@@ -67,12 +67,12 @@ public class LogsConfiguration {
     }
 
     @Bean(initMethod = "start")
-    LogQueue logQueue(QueueSettings settings, LogWriter writer, Clock clock) {
-        return new LogQueue(settings, writer, clock);
+    LogQueueConsumer logQueue(QueueSettings settings, LogWriter writer, Clock clock) {
+        return new LogQueueConsumer(settings, writer, clock);
     }
 
     @Bean(initMethod = "start")
-    Journal journal(JournalSettings settings, LogWriter writer, BlockIndex index, Clock clock) {
-        return new Journal(settings, writer, index, clock);
+    JournalImporter journal(JournalSettings settings, LogWriter writer, BlockIndex index, Clock clock) {
+        return new JournalImporter(settings, writer, index, clock);
     }
 }

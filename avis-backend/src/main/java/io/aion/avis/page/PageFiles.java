@@ -25,15 +25,15 @@ public final class PageFiles {
     /** The class path folder of the files. It contains nothing else, because the build replaces it completely. */
     public static final String FOLDER = "/io/aion/avis/web/";
 
-    private static final String INDEX = "index.html";
+    private static final String INDEX_FILE = "index.html";
     /** The folder in which Vite puts a content hash into each file name. */
     private static final String HASHED_FOLDER = "assets/";
     /**
      * Matches a file path without {@code ..} segments. Possessive quantifiers prevent a stack overflow on long paths.
      */
-    private static final Pattern NAME = Pattern.compile("(?:[\\w-][\\w.-]*+/)*+[\\w-][\\w.-]*\\.(?<ending>[a-z0-9]+)");
+    private static final Pattern FILE_PATH = Pattern.compile("(?:[\\w-][\\w.-]*+/)*+[\\w-][\\w.-]*\\.(?<ending>[a-z0-9]+)");
 
-    private static final Map<String, String> TYPES = Map.ofEntries(
+    private static final Map<String, String> CONTENT_TYPES = Map.ofEntries(
             Map.entry("html", "text/html;charset=UTF-8"),
             Map.entry("js", "text/javascript;charset=UTF-8"),
             Map.entry("css", "text/css;charset=UTF-8"),
@@ -56,41 +56,41 @@ public final class PageFiles {
 
     /** Returns whether this build includes the web page. */
     public boolean isBundled() {
-        return file("/").isPresent();
+        return find("/").isPresent();
     }
 
     /** Returns whether a raw request path refers to the page or one of its files. */
-    public boolean has(String path) {
-        return path.equals("/") || path.startsWith("/") && file(path).isPresent();
+    public boolean contains(String path) {
+        return path.equals("/") || path.startsWith("/") && find(path).isPresent();
     }
 
     /** Sends the file for a path. Returns false without sending anything if there is no such file. */
     public boolean send(String path, HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Optional<PageFile> file = file(path);
+        Optional<PageFile> file = find(path);
         if (file.isPresent()) {
-            new PageAnswer(file.get()).handleRequest(request, response);
+            new PageFileHandler(file.get()).handleRequest(request, response);
         }
         return file.isPresent();
     }
 
     /** Returns a hash of a file's content, or an empty string if there is no such file. */
-    public String version(String path) {
-        return file(path)
+    public String contentHash(String path) {
+        return find(path)
                 .map(file -> Integer.toHexString(Arrays.hashCode(file.content())))
                 .orElse("");
     }
 
     /** Returns the file for a path. {@code /} maps to {@code index.html}. */
-    Optional<PageFile> file(String path) {
-        String name = path.equals("/") ? INDEX : path.substring(1);
+    Optional<PageFile> find(String path) {
+        String name = path.equals("/") ? INDEX_FILE : path.substring(1);
         return Optional.ofNullable(cache.computeIfAbsent(name, this::load));
     }
 
     private @Nullable PageFile load(String name) {
-        Matcher parts = NAME.matcher(name);
-        String type = parts.matches() ? TYPES.get(parts.group("ending")) : null;
-        if (type == null) {
+        Matcher matcher = FILE_PATH.matcher(name);
+        String contentType = matcher.matches() ? CONTENT_TYPES.get(matcher.group("ending")) : null;
+        if (contentType == null) {
             return null;
         }
         try (InputStream in = PageFiles.class.getResourceAsStream(folder + name)) {
@@ -98,11 +98,11 @@ public final class PageFiles {
                 return null;
             }
             byte[] content = in.readAllBytes();
-            byte[] zipped = gzip(content);
+            byte[] gzipped = gzip(content);
             return new PageFile(
-                    type,
+                    contentType,
                     content,
-                    zipped.length < content.length ? zipped : new byte[0],
+                    gzipped.length < content.length ? gzipped : new byte[0],
                     name.startsWith(HASHED_FOLDER));
         } catch (IOException e) {
             throw new UncheckedIOException("the web page's file " + name + " can't be read from the jar", e);

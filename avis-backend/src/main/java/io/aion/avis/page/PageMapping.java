@@ -14,7 +14,7 @@ import org.springframework.web.servlet.handler.AbstractHandlerMapping;
 public final class PageMapping extends AbstractHandlerMapping {
 
     /** The page to serve if this build does not include the web page. */
-    private static final String FALLBACK = "/io/aion/avis/without-page.html";
+    private static final String FALLBACK_PAGE = "/io/aion/avis/without-page.html";
 
     private final PageFiles files;
 
@@ -28,15 +28,15 @@ public final class PageMapping extends AbstractHandlerMapping {
     @Override
     protected @Nullable Object getHandlerInternal(HttpServletRequest request) {
         String path = initLookupPath(request);
-        Optional<PageFile> file = files.file(path);
+        Optional<PageFile> file = files.find(path);
         if (file.isEmpty() && path.equals("/")) {
             file = Optional.of(fallbackPage());
         }
-        return file.map(PageAnswer::new).orElse(null);
+        return file.map(PageFileHandler::new).orElse(null);
     }
 
     private static PageFile fallbackPage() {
-        try (InputStream in = Objects.requireNonNull(PageMapping.class.getResourceAsStream(FALLBACK), FALLBACK)) {
+        try (InputStream in = Objects.requireNonNull(PageMapping.class.getResourceAsStream(FALLBACK_PAGE), FALLBACK_PAGE)) {
             // No gzipped version, and not cacheable.
             return new PageFile("text/html;charset=UTF-8", in.readAllBytes(), new byte[0], false);
         } catch (IOException e) {

@@ -21,74 +21,74 @@ public final class LineFeed implements LineListener {
     private static final long LINGER_MILLIS = 200;
 
     private List<StoredLine> buffer = new ArrayList<>();
-    private int bytes;
+    private int bufferedBytes;
     /** Initially true, because lines may have been stored while the picker was not running. */
-    private boolean missed = true;
+    private boolean hasMissedLines = true;
 
-    private boolean woken;
+    private boolean wakeRequested;
 
     @Override
     public synchronized void accept(List<StoredLine> lines) {
-        if (missed || lines.isEmpty()) {
+        if (hasMissedLines || lines.isEmpty()) {
             return;
         }
-        boolean first = buffer.isEmpty();
+        boolean wasEmpty = buffer.isEmpty();
         for (StoredLine line : lines) {
-            bytes += line.line().weight();
+            bufferedBytes += line.line().estimatedBytes();
         }
-        if (bytes > BUFFER_BYTES) {
+        if (bufferedBytes > BUFFER_BYTES) {
             clear();
-            missed = true;
+            hasMissedLines = true;
         } else {
             buffer.addAll(lines);
         }
-        if (first || missed || bytes >= BATCH_BYTES) {
+        if (wasEmpty || hasMissedLines || bufferedBytes >= BATCH_BYTES) {
             notifyAll();
         }
     }
 
     private void clear() {
         buffer = new ArrayList<>();
-        bytes = 0;
+        bufferedBytes = 0;
     }
 
     /** Returns whether lines were missed and must be read from the store. */
-    synchronized boolean hasMissed() {
-        return missed;
+    synchronized boolean hasMissedLines() {
+        return hasMissedLines;
     }
 
     /** Discards the buffer, and marks lines as missed. */
     synchronized void markMissed() {
         clear();
-        missed = true;
+        hasMissedLines = true;
         notifyAll();
     }
 
     /** Starts buffering lines again. */
     synchronized void resume() {
         clear();
-        missed = false;
+        hasMissedLines = false;
     }
 
-    /** Makes {@link #next} return early. */
+    /** Makes {@link #poll} return early. */
     synchronized void wake() {
-        woken = true;
+        wakeRequested = true;
         notifyAll();
     }
 
-    /** Returns the lines since the previous call, or an empty list if none arrives within {@code millis}. */
-    synchronized List<StoredLine> next(long millis) throws InterruptedException {
-        await(millis, 1);
+    /** Returns the lines since the previous call, or an empty list if none arrives within {@code timeoutMillis}. */
+    synchronized List<StoredLine> poll(long timeoutMillis) throws InterruptedException {
+        awaitBytes(timeoutMillis, 1);
         if (!buffer.isEmpty()) {
-            await(LINGER_MILLIS, BATCH_BYTES);
+            awaitBytes(LINGER_MILLIS, BATCH_BYTES);
         }
-        woken = false;
+        wakeRequested = false;
         List<StoredLine> lines = buffer;
         clear();
         return lines;
     }
 
-    private void await(long millis, int minBytes) throws InterruptedException {
-        Monitors.await(this, Duration.ofMillis(millis), () -> bytes >= minBytes || missed || woken);
+    private void awaitBytes(long timeoutMillis, int minBytes) throws InterruptedException {
+        Monitors.await(this, Duration.ofMillis(timeoutMillis), () -> bufferedBytes >= minBytes || hasMissedLines || wakeRequested);
     }
 }

@@ -27,17 +27,17 @@ final class LineHistory {
 
     private static final Logger LOG = LoggerFactory.getLogger(LineHistory.class);
 
-    private static final long MAX_AGE_MILLIS = Duration.ofDays(30).toMillis();
+    private static final long MAX_PLAUSIBLE_AGE_MILLIS = Duration.ofDays(30).toMillis();
     /** Covers the longest stack trace that is treated as a single log entry. */
-    private static final int EXIT_LINES = 2_000;
+    private static final int MAX_LINES_BEFORE_EXIT = 2_000;
 
-    private static final int MAX_BLOCKS = 4;
+    private static final int MAX_BLOCKS_BEFORE_EXIT = 4;
 
-    private static final long SECOND = 1_000;
+    private static final long MILLIS_PER_SECOND = 1_000;
     /** An instance's last lines may have timestamps this much later than its exit. */
-    private static final long EXIT_SLACK = 500;
+    private static final long EXIT_TOLERANCE_MILLIS = 500;
 
-    private static final long FLUSH_SECONDS = 5;
+    private static final long FLUSH_TIMEOUT_SECONDS = 5;
 
     private final LogWriter writer;
     private final BlockIndex index;
@@ -52,8 +52,8 @@ final class LineHistory {
     /** Waits a few seconds for all pending lines to be stored, and returns whether they were. */
     boolean awaitStored() throws InterruptedException {
         try {
-            writer.loaded().get(FLUSH_SECONDS, TimeUnit.SECONDS);
-            writer.flush().get(FLUSH_SECONDS, TimeUnit.SECONDS);
+            writer.indexLoaded().get(FLUSH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            writer.flush().get(FLUSH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return true;
         } catch (ExecutionException | TimeoutException | CancellationException e) {
             LOG.debug("lines are not stored yet", e);
@@ -62,20 +62,20 @@ final class LineHistory {
     }
 
     /** Returns whether the store is failing, in which case senders may be blocked. */
-    boolean isFailing() {
+    boolean isStoreFailing() {
         return !writer.problem().isEmpty();
     }
 
-    /** Selects the newest matching blocks until they hold more than {@code lines} lines. Returns them oldest first. */
-    List<Block> newest(Predicate<Block> filter, int lines) {
+    /** Selects the newest matching blocks until they hold more than {@code lineLimit} lines. Returns them oldest first. */
+    List<Block> newestBlocks(Predicate<Block> filter, int lineLimit) {
         Deque<Block> blocks = new ArrayDeque<>();
-        int sum = 0;
+        int lineCount = 0;
         for (Block block : index.find(filter)) {
-            if (sum > lines) {
+            if (lineCount > lineLimit) {
                 break;
             }
             blocks.addFirst(block);
-            sum += block.lines();
+            lineCount += block.lineCount();
         }
         return List.copyOf(blocks);
     }
@@ -85,8 +85,8 @@ final class LineHistory {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    List<StoredLine> lines(Block block) {
-        List<StoredLine> lines = new ArrayList<>(block.lines());
+    List<StoredLine> readLines(Block block) {
+        List<StoredLine> lines = new ArrayList<>(block.lineCount());
         try {
             store.read(block, lines::add);
         } catch (IllegalStateException e) {
@@ -98,29 +98,29 @@ final class LineHistory {
     /**
      * Returns a line's timestamp in epoch milliseconds, or the block's arrival time if the timestamp is implausible.
      */
-    static long timestamp(Block block, StoredLine line) {
-        long date = line.line().at();
-        return date > block.arrived() - MAX_AGE_MILLIS && date < block.arrived() ? date : block.arrived();
+    static long plausibleTimestamp(Block block, StoredLine line) {
+        long timestamp = line.line().timestamp();
+        return timestamp > block.arrivedAt() - MAX_PLAUSIBLE_AGE_MILLIS && timestamp < block.arrivedAt() ? timestamp : block.arrivedAt();
     }
 
     /**
      * Returns an instance's last lines before it exited, oldest first.
      *
-     * @param date the time of the exit, in epoch milliseconds
+     * @param exitTime the time of the exit, in epoch milliseconds
      * @throws DataAccessException if the store is unreachable
      */
-    List<StoredLine> beforeExit(String service, int number, long date) {
+    List<StoredLine> linesBeforeExit(String service, int instanceNumber, long exitTime) {
         // Kubernetes truncates exit times to whole seconds.
-        long end = date + EXIT_SLACK + (date % SECOND == 0 ? SECOND : 0);
-        Deque<StoredLine> last = new ArrayDeque<>();
-        List<Block> blocks = index.find(block -> block.service().equals(service) && block.from() <= end);
-        for (Block block : blocks.subList(0, Math.min(MAX_BLOCKS, blocks.size()))) {
-            for (StoredLine line : lines(block).reversed()) {
-                if (line.line().number() == number && line.line().at() <= end && last.size() < EXIT_LINES) {
-                    last.addFirst(line);
+        long end = exitTime + EXIT_TOLERANCE_MILLIS + (exitTime % MILLIS_PER_SECOND == 0 ? MILLIS_PER_SECOND : 0);
+        Deque<StoredLine> lastLines = new ArrayDeque<>();
+        List<Block> blocks = index.find(block -> block.service().equals(service) && block.minTimestamp() <= end);
+        for (Block block : blocks.subList(0, Math.min(MAX_BLOCKS_BEFORE_EXIT, blocks.size()))) {
+            for (StoredLine line : readLines(block).reversed()) {
+                if (line.line().instanceNumber() == instanceNumber && line.line().timestamp() <= end && lastLines.size() < MAX_LINES_BEFORE_EXIT) {
+                    lastLines.addFirst(line);
                 }
             }
         }
-        return List.copyOf(last);
+        return List.copyOf(lastLines);
     }
 }

@@ -49,10 +49,10 @@ final class NotificationRequest {
                 .connectTimeout(CONNECT_TIMEOUT)
                 .build();
         try {
-            HttpResponse<InputStream> answer = client.sendAsync(request, BodyHandlers.ofInputStream())
+            HttpResponse<InputStream> response = client.sendAsync(request, BodyHandlers.ofInputStream())
                     .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            answer.body().close();
-            return answer.statusCode();
+            response.body().close();
+            return response.statusCode();
         } catch (TimeoutException e) {
             throw new IOException("no answer in " + timeout.toSeconds() + " s");
         } catch (ExecutionException e) {

@@ -1,6 +1,6 @@
 package io.aion.avis.picks;
 
-import io.aion.avis.picks.groups.Group;
+import io.aion.avis.picks.groups.MessageGroup;
 import io.aion.avis.picks.state.PickChanges;
 import io.aion.avis.picks.state.PickChanges.InvalidPickChangeException;
 import io.aion.avis.picks.state.PickView;
@@ -38,21 +38,21 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/picks")
 public final class PickController {
 
-    private static final Duration DAY = Duration.ofDays(1);
-    private static final int MAX_MERGED = 100;
+    private static final Duration DEFAULT_PERIOD = Duration.ofDays(1);
+    private static final int MAX_MERGED_GROUPS = 100;
 
     /** The event has no content. The page reacts by fetching the list. */
-    private static final byte[] CHANGED = "{}".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] CHANGE_EVENT_BODY = "{}".getBytes(StandardCharsets.UTF_8);
 
     private final Picker picker;
     private final Clock clock;
-    private final Watchers watchers;
+    private final Watchers eventStreams;
 
     /** Creates the controller. Its event streams end when the application context closes. */
-    public PickController(Picker picker, Clock clock, ConfigurableApplicationContext service) {
+    public PickController(Picker picker, Clock clock, ConfigurableApplicationContext context) {
         this.picker = picker;
         this.clock = clock;
-        this.watchers = new Watchers("picks", service);
+        this.eventStreams = new Watchers("picks", context);
     }
 
     /**
@@ -68,15 +68,15 @@ public final class PickController {
         requireLoaded();
         Instant now = clock.instant();
         PickView.Period period = new PickView.Period(
-                time("from", from, now, now.minus(DAY)), time("to", to, now, now.plusMillis(1)), now.toEpochMilli());
+                parseTime("from", from, now, now.minus(DEFAULT_PERIOD)), parseTime("to", to, now, now.plusMillis(1)), now.toEpochMilli());
         if (period.from() >= period.to()) {
             throw ProblemException.badRequest("from must be before to");
         }
         return picker.query(picks -> picks.page(period, muted));
     }
 
-    private static long time(String name, String value, Instant now, Instant otherwise) {
-        return (value.isEmpty() ? otherwise : TimeParameter.require(name, value, now)).toEpochMilli();
+    private static long parseTime(String name, String value, Instant now, Instant fallback) {
+        return (value.isEmpty() ? fallback : TimeParameter.require(name, value, now)).toEpochMilli();
     }
 
     private void requireLoaded() {
@@ -90,29 +90,29 @@ public final class PickController {
     @PostMapping("/{id}/acknowledge")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void acknowledge(@PathVariable String id) {
-        change(id, changes -> changes.acknowledge(id, true));
+        updatePick(id, changes -> changes.acknowledge(id, true));
     }
 
     /** Withdraws the acknowledgement of a pick. */
     @DeleteMapping("/{id}/acknowledge")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void forget(@PathVariable String id) {
-        change(id, changes -> changes.acknowledge(id, false));
+        updatePick(id, changes -> changes.acknowledge(id, false));
     }
 
     /** Mutes a pick, which hides it even if it recurs. The optional field {@code for} sets a duration. */
     @PostMapping("/{id}/mute")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void mute(@PathVariable String id, @RequestBody(required = false) @Nullable Map<String, String> body) {
-        String time = body == null ? "" : Objects.requireNonNullElse(body.get("for"), "");
-        if (!time.isEmpty() && !TimeSpans.RULE.pattern().matcher(time).matches()) {
+        String duration = body == null ? "" : Objects.requireNonNullElse(body.get("for"), "");
+        if (!duration.isEmpty() && !TimeSpans.RULE.pattern().matcher(duration).matches()) {
             throw ProblemException.badRequest(
-                    "for must be a length of time such as 90s, 30m, 12h or 7d, not \"" + time + "\"");
+                    "for must be a length of time such as 90s, 30m, 12h or 7d, not \"" + duration + "\"");
         }
-        long until = time.isEmpty()
-                ? Group.FOREVER
-                : clock.millis() + TimeSpans.read(time).toMillis();
-        change(id, changes -> changes.mute(id, until));
+        long until = duration.isEmpty()
+                ? MessageGroup.MUTED_FOREVER
+                : clock.millis() + TimeSpans.read(duration).toMillis();
+        updatePick(id, changes -> changes.mute(id, until));
     }
 
     /** Unmutes a pick. */
@@ -120,15 +120,15 @@ public final class PickController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void unmute(@PathVariable String id) {
         // A mute that ends at time 0 has already expired.
-        change(id, changes -> changes.mute(id, 0));
+        updatePick(id, changes -> changes.mute(id, 0));
     }
 
     /** Changes a pick, and returns whether the pick exists. */
-    private interface Change {
+    private interface PickUpdate {
         boolean apply(PickChanges changes);
     }
 
-    private void change(String id, Change change) {
+    private void updatePick(String id, PickUpdate change) {
         requireLoaded();
         if (!picker.change(picks -> change.apply(picks.changes()))) {
             throw ProblemException.notFound("there is no pick " + id + "; it may be too old");
@@ -146,8 +146,8 @@ public final class PickController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void merge(@RequestBody Merge body) {
         List<String> groups = Objects.requireNonNullElse(body.groups(), List.of());
-        if (groups.size() > MAX_MERGED) {
-            throw ProblemException.badRequest("at most " + MAX_MERGED + " groups can be merged at once");
+        if (groups.size() > MAX_MERGED_GROUPS) {
+            throw ProblemException.badRequest("at most " + MAX_MERGED_GROUPS + " groups can be merged at once");
         }
         regroup(changes -> changes.merge(groups));
     }
@@ -188,7 +188,7 @@ public final class PickController {
     @GetMapping("/events")
     @Answers(as = "text/event-stream")
     void events(HttpServletResponse response) throws InterruptedException {
-        watchers.serveChanges(
-                response, picker.version(), picker::version, (events, version) -> events.sendNamed("picks", CHANGED));
+        eventStreams.serveChanges(
+                response, picker.version(), picker::version, (events, version) -> events.sendNamed("picks", CHANGE_EVENT_BODY));
     }
 }

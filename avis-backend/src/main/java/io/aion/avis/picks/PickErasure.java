@@ -1,12 +1,12 @@
 package io.aion.avis.picks;
 
-import io.aion.avis.logs.lines.LineCopies;
+import io.aion.avis.logs.lines.LineCopyHolder;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.spring.ProblemException;
 import java.util.function.Predicate;
 
 /** Erases picks (entries in the list of important log lines) together with the log lines that they show. */
-record PickErasure(Picker picker) implements LineCopies {
+record PickErasure(Picker picker) implements LineCopyHolder {
 
     @Override
     public void erase(Predicate<LogLine> isErased) {

@@ -34,15 +34,15 @@ public final class PickNotifier implements AutoCloseable {
     /** The maximum number of concurrent notifications. It bounds the resources that hanging targets can hold. */
     private static final int MAX_CONCURRENT = 8;
 
-    private static final Duration DAY = Duration.ofDays(1);
+    private static final Duration ONE_DAY = Duration.ofDays(1);
 
     /**
      * The retry policy.
      *
-     * @param pauses the delay after each attempt; the last value repeats
-     * @param longest the time from the first attempt until the notification is abandoned
+     * @param delays the delay after each attempt; the last value repeats
+     * @param giveUpAfter the time from the first attempt until the notification is abandoned
      */
-    public record NotificationRetries(Duration within, List<Duration> pauses, Duration longest) {
+    public record NotificationRetries(Duration attemptTimeout, List<Duration> delays, Duration giveUpAfter) {
         /** Retries quickly to cover a server's restart, and then for a day to cover the repair of a network link. */
         public static final NotificationRetries DEFAULT = new NotificationRetries(
                 Duration.ofSeconds(10),
@@ -52,186 +52,186 @@ public final class PickNotifier implements AutoCloseable {
                         Duration.ofSeconds(30),
                         Duration.ofMinutes(1),
                         Duration.ofMinutes(5)),
-                DAY);
+                ONE_DAY);
     }
 
     /** The delivery state of one pick for one rule. Used by one thread at a time. */
-    private static final class Attempt {
+    private static final class DeliveryState {
         /** The log line that identifies this occurrence of the pick. */
         private final Pick.@Nullable Line line;
 
-        private final long firstTry = System.nanoTime();
+        private final long firstAttemptNanos = System.nanoTime();
         /** Whether the webhook needs no further attempt. */
-        private boolean webhookDone;
+        private boolean isWebhookDone;
         /** Whether the microservice needs no further attempt. */
-        private boolean service;
+        private boolean isServiceDone;
 
-        private int tries;
-        private long nextTry = firstTry;
+        private int attemptCount;
+        private long nextAttemptNanos = firstAttemptNanos;
 
-        private Attempt(PendingNotification due) {
-            line = due.line();
+        private DeliveryState(PendingNotification notification) {
+            line = notification.line();
         }
 
         /** Returns whether this state is for the same occurrence of the pick, rather than an earlier one. */
-        private boolean isFor(PendingNotification due) {
-            return Objects.equals(line, due.line());
+        private boolean isFor(PendingNotification notification) {
+            return Objects.equals(line, notification.line());
         }
 
         private boolean isDue() {
-            return System.nanoTime() - nextTry >= 0;
+            return System.nanoTime() - nextAttemptNanos >= 0;
         }
     }
 
     private final Picker picker;
     private final AionHome home;
     private final SecretFiles secrets;
-    private final ServiceLocations services;
+    private final ServiceLocations serviceLocations;
     private final JsonMapper json;
     private final Clock clock;
-    private final NotificationRetries tries;
+    private final NotificationRetries retryPolicy;
     /**
      * The threads of the notifications that are being sent, by pick id and rule name. Guarded by this object's lock,
-     * like {@link #failed}.
+     * like {@link #awaitingRetry}.
      */
-    private final Map<String, Thread> running = new HashMap<>();
+    private final Map<String, Thread> inFlight = new HashMap<>();
 
-    private final Map<String, Attempt> failed = new HashMap<>();
+    private final Map<String, DeliveryState> awaitingRetry = new HashMap<>();
     /** Whether a due notification is waiting for another one to finish. */
-    private boolean postponed;
+    private boolean hasPostponed;
 
     private boolean closed;
 
     public PickNotifier(
             Picker picker,
             AionHome home,
-            ServiceLocations services,
+            ServiceLocations serviceLocations,
             JsonMapper json,
             Clock clock,
-            NotificationRetries tries) {
+            NotificationRetries retryPolicy) {
         this.picker = picker;
         this.home = home;
         this.secrets = new SecretFiles(home.root().resolve("secrets"));
-        this.services = services;
+        this.serviceLocations = serviceLocations;
         this.json = json;
         this.clock = clock;
-        this.tries = tries;
+        this.retryPolicy = retryPolicy;
     }
 
     /** Returns whether a postponed or failed notification can be attempted now. */
-    synchronized boolean isDue() {
-        return running.size() < MAX_CONCURRENT
-                && (postponed || failed.values().stream().anyMatch(Attempt::isDue));
+    synchronized boolean hasDueNotifications() {
+        return inFlight.size() < MAX_CONCURRENT
+                && (hasPostponed || awaitingRetry.values().stream().anyMatch(DeliveryState::isDue));
     }
 
     /** Starts all due notifications in the background. */
     void sendDue() {
         long now = clock.millis();
-        PickView.Period day = new PickView.Period(now - DAY.toMillis(), now + 1, now);
+        PickView.Period lastDay = new PickView.Period(now - ONE_DAY.toMillis(), now + 1, now);
         synchronized (this) {
             // Query under this lock, or a notification that finishes meanwhile would be sent twice. This can't
             // deadlock, because no thread takes this lock while holding the picker's.
-            Map<String, PendingNotification> all = new LinkedHashMap<>();
-            picker.query(picks -> picks.due(day)).forEach(due -> all.put(id(due), due));
+            Map<String, PendingNotification> pending = new LinkedHashMap<>();
+            picker.query(picks -> picks.pendingNotifications(lastDay)).forEach(notification -> pending.put(keyOf(notification), notification));
             // A new occurrence of a pick resets its retries.
-            failed.entrySet()
-                    .removeIf(entry -> !all.containsKey(entry.getKey())
-                            || !entry.getValue().isFor(all.get(entry.getKey())));
-            postponed = false;
+            awaitingRetry.entrySet()
+                    .removeIf(entry -> !pending.containsKey(entry.getKey())
+                            || !entry.getValue().isFor(pending.get(entry.getKey())));
+            hasPostponed = false;
             // Start first attempts before retries, so that an unreachable target does not delay the others.
-            all.forEach((id, due) -> startIfDue(id, due, !failed.containsKey(id)));
-            all.forEach((id, due) -> startIfDue(id, due, failed.containsKey(id)));
+            pending.forEach((id, notification) -> startIfDue(id, notification, !awaitingRetry.containsKey(id)));
+            pending.forEach((id, notification) -> startIfDue(id, notification, awaitingRetry.containsKey(id)));
         }
     }
 
-    private void startIfDue(String id, PendingNotification due, boolean wanted) {
-        if (!wanted || closed) {
+    private void startIfDue(String id, PendingNotification notification, boolean isEligible) {
+        if (!isEligible || closed) {
             return;
         }
-        Attempt attempt = failed.getOrDefault(id, new Attempt(due));
-        if (attempt.isDue()) {
-            boolean waits = running.containsKey(id) || running.size() >= MAX_CONCURRENT;
-            postponed |= waits;
-            if (!waits) {
-                failed.remove(id);
-                running.put(id, Thread.ofVirtual().name("hand-on").start(() -> deliver(id, due, attempt)));
+        DeliveryState state = awaitingRetry.getOrDefault(id, new DeliveryState(notification));
+        if (state.isDue()) {
+            boolean mustWait = inFlight.containsKey(id) || inFlight.size() >= MAX_CONCURRENT;
+            hasPostponed |= mustWait;
+            if (!mustWait) {
+                awaitingRetry.remove(id);
+                inFlight.put(id, Thread.ofVirtual().name("hand-on").start(() -> deliver(id, notification, state)));
             }
         }
     }
 
-    private static String id(PendingNotification due) {
-        return due.pick().id() + " " + due.rule().name();
+    private static String keyOf(PendingNotification notification) {
+        return notification.pick().id() + " " + notification.rule().name();
     }
 
-    private String withSecrets(String text) throws IOException {
+    private String expandSecrets(String text) throws IOException {
         return secrets.fill(text, new ArrayList<>());
     }
 
     /** Sends one request, and returns the HTTP status. */
-    private interface Sender {
+    private interface SendAction {
         int send() throws IOException, InterruptedException;
     }
 
     /** Makes one attempt for each target that is not done, and schedules a retry if necessary. */
-    private void deliver(String id, PendingNotification due, Attempt attempt) {
-        PickRule.Target target = due.rule().target();
-        boolean done = false;
+    private void deliver(String id, PendingNotification notification, DeliveryState state) {
+        PickRule.Target target = notification.rule().target();
+        boolean isDone = false;
         try {
-            byte[] pick = json.writeValueAsBytes(due.pick());
-            attempt.webhookDone = attempt.webhookDone
+            byte[] webhookBody = json.writeValueAsBytes(notification.pick());
+            state.isWebhookDone = state.isWebhookDone
                     || target.webhook().isEmpty()
                     || trySend(
-                            attempt,
-                            due.rule().name(),
+                            state,
+                            notification.rule().name(),
                             "its webhook",
                             () -> NotificationRequest.post(
-                                    withSecrets(target.webhook()), withSecrets(target.token()), pick, tries.within()));
-            byte[] body = json.writeValueAsBytes(Map.of("metadata", due.pick()));
-            attempt.service = attempt.service
+                                    expandSecrets(target.webhook()), expandSecrets(target.token()), webhookBody, retryPolicy.attemptTimeout()));
+            byte[] kanbanBody = json.writeValueAsBytes(Map.of("metadata", notification.pick()));
+            state.isServiceDone = state.isServiceDone
                     || target.service().isEmpty()
-                    || trySend(attempt, due.rule().name(), target.service(), () -> sendKanban(target.service(), body));
-            done = attempt.webhookDone && attempt.service;
-            if (done) {
+                    || trySend(state, notification.rule().name(), target.service(), () -> sendKanban(target.service(), kanbanBody));
+            isDone = state.isWebhookDone && state.isServiceDone;
+            if (isDone) {
                 // Record success only after both targets, so that a restart causes a duplicate rather than a loss.
                 picker.change(picks -> {
-                    picks.changes().markNotified(due);
+                    picks.changes().markNotified(notification);
                     return true;
                 });
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            attempt.nextTry = System.nanoTime() + pause(attempt).toNanos();
-            attempt.tries++;
+            state.nextAttemptNanos = System.nanoTime() + retryDelay(state).toNanos();
+            state.attemptCount++;
             synchronized (this) {
-                running.remove(id);
-                if (!done) {
-                    failed.put(id, attempt);
+                inFlight.remove(id);
+                if (!isDone) {
+                    awaitingRetry.put(id, state);
                 }
             }
         }
     }
 
-    private Duration pause(Attempt attempt) {
-        return tries.pauses().get(Math.min(attempt.tries, tries.pauses().size() - 1));
+    private Duration retryDelay(DeliveryState state) {
+        return retryPolicy.delays().get(Math.min(state.attemptCount, retryPolicy.delays().size() - 1));
     }
 
     /** Sends a kanban to the microservice's first instance, and returns the HTTP status. */
     private int sendKanban(String service, byte[] body) throws IOException, InterruptedException {
-        URI address = services.of("status-kanban").orElseThrow(() -> new IOException("AION is still starting"));
+        URI address = serviceLocations.addressOf("status-kanban").orElseThrow(() -> new IOException("AION is still starting"));
         String token = Files.readString(home.token()).strip();
         return NotificationRequest.post(
-                address + "/api/services/" + service + "/1/kanban", token, body, tries.within());
+                address + "/api/services/" + service + "/1/kanban", token, body, retryPolicy.attemptTimeout());
     }
 
     /**
      * Makes one attempt. Returns true if no retry is needed: the notification was delivered, was rejected permanently,
      * or has expired.
      */
-    private boolean trySend(Attempt attempt, String rule, String target, Sender sender) throws InterruptedException {
+    private boolean trySend(DeliveryState state, String rule, String target, SendAction action) throws InterruptedException {
         String problem;
         try {
-            int status = sender.send();
+            int status = action.send();
             if (status / 100 == 2) {
                 return true;
             }
@@ -244,23 +244,23 @@ public final class PickNotifier implements AutoCloseable {
         } catch (IOException e) {
             problem = String.valueOf(e.getMessage());
         }
-        if (System.nanoTime() - attempt.firstTry >= tries.longest().toNanos()) {
+        if (System.nanoTime() - state.firstAttemptNanos >= retryPolicy.giveUpAfter().toNanos()) {
             LOG.warn(
                     "{} was not told of a pick of the rule '{}'. AION has tried for {} hours and gives up: {}",
                     target,
                     rule,
-                    tries.longest().toHours(),
+                    retryPolicy.giveUpAfter().toHours(),
                     problem);
             return true;
         }
         // Warn once, when the quick retries are used up.
-        if (attempt.tries == tries.pauses().size() - 1) {
+        if (state.attemptCount == retryPolicy.delays().size() - 1) {
             LOG.warn(
                     "{} can't be told of a pick of the rule '{}': {}. AION goes on trying, for {} hours",
                     target,
                     rule,
                     problem,
-                    tries.longest().toHours());
+                    retryPolicy.giveUpAfter().toHours());
         }
         return false;
     }
@@ -268,6 +268,6 @@ public final class PickNotifier implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        running.values().forEach(Thread::interrupt);
+        inFlight.values().forEach(Thread::interrupt);
     }
 }

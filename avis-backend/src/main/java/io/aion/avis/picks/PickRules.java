@@ -16,11 +16,11 @@ import java.util.List;
 /** Loads, reloads and replaces {@code avis-rules.yml}, the user's rules for picking important log lines. */
 public final class PickRules {
 
-    private final Path folder;
+    private final Path configFolder;
     private final AtomicFile file;
-    private final FollowedFile<List<PickRule>> followed;
+    private final FollowedFile<List<PickRule>> followedFile;
     private final Picker picker;
-    private List<PickRule> active = List.of();
+    private List<PickRule> activeRules = List.of();
 
     /** The text of the rules file, with its errors and warnings. */
     record Content(String text, List<Line> faults) {}
@@ -37,18 +37,18 @@ public final class PickRules {
     }
 
     public PickRules(AionHome home, Picker picker) {
-        this.folder = home.config();
-        this.file = new AtomicFile(folder.resolve(PickRulesFile.NAME));
+        this.configFolder = home.config();
+        this.file = new AtomicFile(configFolder.resolve(PickRulesFile.FILE_NAME));
         this.picker = picker;
-        this.followed = new FollowedFile<>(
-                home.config().resolve(PickRulesFile.NAME),
+        this.followedFile = new FollowedFile<>(
+                home.config().resolve(PickRulesFile.FILE_NAME),
                 new AtomicFile(home.root().resolve("avis").resolve("rules.yml")),
                 PickRules::parse,
                 List.of());
     }
 
     private static FollowedFile.Answer<List<PickRule>> parse(byte[] content) {
-        PickRulesFile.Parsed parsed = PickRulesFile.parse(content);
+        PickRulesFile.ParseResult parsed = PickRulesFile.parse(content);
         return new FollowedFile.Answer<>(parsed.rules(), parsed.faults());
     }
 
@@ -57,11 +57,11 @@ public final class PickRules {
      * effect while the file has errors.
      */
     synchronized void reload() {
-        followed.reload();
-        followed.save();
-        if (!followed.value().equals(active)) {
-            active = followed.value();
-            picker.setRules(active);
+        followedFile.reload();
+        followedFile.save();
+        if (!followedFile.value().equals(activeRules)) {
+            activeRules = followedFile.value();
+            picker.setRules(activeRules);
         }
     }
 
@@ -72,15 +72,15 @@ public final class PickRules {
      */
     synchronized Content content() throws IOException {
         reload();
-        List<Line> faults = new ArrayList<>(Line.of(followed.faults()));
+        List<Line> faults = new ArrayList<>(Line.of(followedFile.faults()));
         // The picker skips log lines when the rules exceed their CPU budget. Report that at the file's first line.
-        if (picker.skipped() > 0) {
+        if (picker.skippedLineCount() > 0) {
             faults.add(new Line(
                     1,
-                    "the rules need too much time: " + picker.skipped()
+                    "the rules need too much time: " + picker.skippedLineCount()
                             + " lines were not compared (say with 'from' whose lines a rule is for)"));
         }
-        return new Content(new String(followed.content(), StandardCharsets.UTF_8), faults);
+        return new Content(new String(followedFile.content(), StandardCharsets.UTF_8), faults);
     }
 
     /**
@@ -88,12 +88,12 @@ public final class PickRules {
      *
      * @param replaced false if the new content has an error, in which case the old file stays in effect
      */
-    record Answer(boolean replaced, Content content) {}
+    record ReplaceResult(boolean replaced, Content content) {}
 
     /** Returns whether the file is on a read-only mount, as on Kubernetes. */
     boolean isReadOnly() {
         try {
-            return Files.getFileStore(folder).isReadOnly();
+            return Files.getFileStore(configFolder).isReadOnly();
         } catch (IOException e) {
             return false;
         }
@@ -104,13 +104,13 @@ public final class PickRules {
      *
      * @throws IOException if the file can't be written
      */
-    synchronized Answer replace(byte[] content) throws IOException {
-        PickRulesFile.Parsed parsed = PickRulesFile.parse(content);
+    synchronized ReplaceResult replace(byte[] content) throws IOException {
+        PickRulesFile.ParseResult parsed = PickRulesFile.parse(content);
         String text = new String(content, StandardCharsets.UTF_8);
         if (parsed.rules().isPresent()) {
             file.write(text);
             reload();
         }
-        return new Answer(parsed.rules().isPresent(), new Content(text, Line.of(parsed.faults())));
+        return new ReplaceResult(parsed.rules().isPresent(), new Content(text, Line.of(parsed.faults())));
     }
 }

@@ -13,16 +13,16 @@ public final class PickScheduler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PickScheduler.class);
 
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration ROUND_INTERVAL = Duration.ofSeconds(2);
     /** Health alerts are polled at this slower rate. So are crashes, while the microservices print no lines. */
-    private static final int SLOW_POLL_ROUNDS = 15;
+    private static final int ROUNDS_PER_SLOW_POLL = 15;
 
-    private static final int RELOAD_ROUNDS = 3;
+    private static final int ROUNDS_PER_RELOAD = 3;
 
     private final Picker picker;
     private final PickRules rules;
-    private final ExitWatch exits;
-    private final TroublePicks troubles;
+    private final CrashPoller crashPoller;
+    private final TroublePoller troubles;
     private final PickNotifier notifier;
     private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
 
@@ -31,10 +31,10 @@ public final class PickScheduler implements AutoCloseable {
 
     private long lastVersion = -1;
 
-    PickScheduler(Picker picker, PickRules rules, ExitWatch exits, TroublePicks troubles, PickNotifier notifier) {
+    PickScheduler(Picker picker, PickRules rules, CrashPoller crashPoller, TroublePoller troubles, PickNotifier notifier) {
         this.picker = picker;
         this.rules = rules;
-        this.exits = exits;
+        this.crashPoller = crashPoller;
         this.troubles = troubles;
         this.notifier = notifier;
     }
@@ -51,7 +51,7 @@ public final class PickScheduler implements AutoCloseable {
         try {
             for (int round = 0; ; round++) {
                 runRound(round);
-                Thread.sleep(PAUSE);
+                Thread.sleep(ROUND_INTERVAL);
             }
         } catch (InterruptedException e) {
             LOG.debug("nobody looks around any more", e);
@@ -61,21 +61,21 @@ public final class PickScheduler implements AutoCloseable {
     /** Runs the tasks that are due in a round. Rounds count from 0. */
     void runRound(int round) throws InterruptedException {
         try {
-            if (round % RELOAD_ROUNDS == 0) {
+            if (round % ROUNDS_PER_RELOAD == 0) {
                 rules.reload();
             }
             // Poll whenever microservices have printed new lines, as a crashing instance usually does. The service
             // broker reports only an instance's most recent exit, so slow polling would miss crashes.
-            long lines = picker.microserviceLines();
-            if (lines != lastLineCount || round % SLOW_POLL_ROUNDS == 0) {
-                exits.poll();
+            long lineCount = picker.microserviceLineCount();
+            if (lineCount != lastLineCount || round % ROUNDS_PER_SLOW_POLL == 0) {
+                crashPoller.poll();
             }
-            lastLineCount = lines;
-            if (round % SLOW_POLL_ROUNDS == 0) {
+            lastLineCount = lineCount;
+            if (round % ROUNDS_PER_SLOW_POLL == 0) {
                 troubles.poll();
             }
             long version = picker.version();
-            if (version != lastVersion || notifier.isDue()) {
+            if (version != lastVersion || notifier.hasDueNotifications()) {
                 notifier.sendDue();
             }
             lastVersion = version;

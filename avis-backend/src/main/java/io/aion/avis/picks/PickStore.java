@@ -39,7 +39,7 @@ final class PickStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(PickStore.class);
 
-    private static final String ID = "name";
+    private static final String ID_FIELD = "name";
     private static final int PAGE_SIZE = 100;
     /** The retention period of picks. */
     private static final long MAX_AGE_MILLIS = Duration.ofDays(31).toMillis();
@@ -67,32 +67,32 @@ final class PickStore {
      * @throws DataAccessException if the store is unreachable
      */
     List<StoredService> load() {
-        List<StoredService> all = new ArrayList<>();
-        String last = "";
-        int read;
+        List<StoredService> services = new ArrayList<>();
+        String lastName = "";
+        int readInPage;
         do {
-            read = 0;
-            Query page = query(where(ID).gt(last)).with(Sort.by(ID)).limit(PAGE_SIZE);
+            readInPage = 0;
+            Query page = query(where(ID_FIELD).gt(lastName)).with(Sort.by(ID_FIELD)).limit(PAGE_SIZE);
             for (PackedService document : mongo.find(page, PackedService.class)) {
-                last = document.name();
-                read(document, all);
-                read++;
+                lastName = document.name();
+                decodeInto(document, services);
+                readInPage++;
             }
-        } while (read == PAGE_SIZE);
+        } while (readInPage == PAGE_SIZE);
         // Measure age from the newest entry, because the clock may not be set yet.
-        long newest = all.stream().mapToLong(StoredService::lastTime).max().orElse(0);
-        List<String> old = all.stream()
-                .filter(service -> service.lastTime() < newest - MAX_AGE_MILLIS)
+        long newestTime = services.stream().mapToLong(StoredService::lastTime).max().orElse(0);
+        List<String> expiredNames = services.stream()
+                .filter(service -> service.lastTime() < newestTime - MAX_AGE_MILLIS)
                 .map(StoredService::name)
                 .toList();
-        if (!old.isEmpty()) {
-            mongo.remove(query(where(ID).in(old)), PackedService.class);
-            all.removeIf(service -> old.contains(service.name()));
+        if (!expiredNames.isEmpty()) {
+            mongo.remove(query(where(ID_FIELD).in(expiredNames)), PackedService.class);
+            services.removeIf(service -> expiredNames.contains(service.name()));
         }
-        return all;
+        return services;
     }
 
-    private static void read(PackedService document, List<StoredService> out) {
+    private static void decodeInto(PackedService document, List<StoredService> out) {
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(document.data()))) {
             out.add(JSON.readValue(in, StoredService.class));
         } catch (IOException | JacksonException e) {
@@ -109,7 +109,7 @@ final class PickStore {
         BulkOperations writes = mongo.bulkOps(BulkMode.ORDERED, PackedService.class);
         for (StoredService service : changed) {
             writes.replaceOne(
-                    query(where(ID).is(service.name())),
+                    query(where(ID_FIELD).is(service.name())),
                     new PackedService(service.name(), compress(service)),
                     FindAndReplaceOptions.options().upsert());
         }

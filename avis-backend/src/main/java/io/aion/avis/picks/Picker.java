@@ -37,20 +37,20 @@ public final class Picker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Picker.class);
 
     /** The maximum backlog, which takes a few seconds to process. Older lines are skipped. */
-    private static final int MAX_BACKLOG = 200_000;
+    private static final int MAX_BACKLOG_LINES = 200_000;
 
-    private static final long TICK_MILLIS = 1_000;
+    private static final long TICK_INTERVAL_MILLIS = 1_000;
     /** The tick interval while no lines arrive. */
-    private static final long SLOW_TICK_MILLIS = 5_000;
+    private static final long IDLE_TICK_INTERVAL_MILLIS = 5_000;
     /**
      * The time after the last line at which ticks slow down. It exceeds the 10 s for which an incomplete stack trace is
      * held.
      */
-    private static final long AWAKE_MILLIS = 15_000;
+    private static final long IDLE_AFTER_MILLIS = 15_000;
     /** A long interval limits flash wear. State lost in a crash is rebuilt from the logs. */
-    private static final long SAVE_MILLIS = 60_000;
+    private static final long SAVE_INTERVAL_MILLIS = 60_000;
 
-    private static final int SAVE_LINES = 100_000;
+    private static final int MAX_UNSAVED_LINES = 100_000;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final LineFeed feed;
@@ -62,14 +62,14 @@ public final class Picker implements AutoCloseable {
     /** Guarded by this. */
     private final Picks picks;
 
-    private Set<String> running = Set.of();
-    private long changes;
+    private Set<String> runningServices = Set.of();
+    private long changeCount;
     private long unsavedLines;
-    private long lastSave;
-    private long lastTick;
-    private long lastLineAt;
-    private volatile long microserviceLines;
-    private volatile boolean saveNow;
+    private long lastSaveMillis;
+    private long lastTickMillis;
+    private long lastLineMillis;
+    private volatile long microserviceLineCount;
+    private volatile boolean saveRequested;
     private volatile boolean loaded;
     private volatile boolean closed;
     private volatile String problem = "";
@@ -98,13 +98,13 @@ public final class Picker implements AutoCloseable {
     }
 
     /** Returns the number of lines that the rules skipped because they exceeded their time budget. */
-    long skipped() {
-        return budget.skipped();
+    long skippedLineCount() {
+        return budget.skippedLines();
     }
 
     /** Returns the number of lines received from AION's microservices. */
-    long microserviceLines() {
-        return microserviceLines;
+    long microserviceLineCount() {
+        return microserviceLineCount;
     }
 
     /** Returns the wall-clock time and the monotonic time, both in milliseconds. */
@@ -116,7 +116,7 @@ public final class Picker implements AutoCloseable {
         try {
             load();
             while (!closed) {
-                step();
+                processNextBatch();
             }
             save();
         } catch (InterruptedException e) {
@@ -129,59 +129,59 @@ public final class Picker implements AutoCloseable {
             try {
                 List<StoredService> stored = store.load();
                 synchronized (this) {
-                    stored.forEach(one -> picks.restore(one, now()));
+                    stored.forEach(service -> picks.restore(service, now()));
                 }
                 loaded = true;
                 problem = "";
             } catch (DataAccessException e) {
-                failed("what was picked before can't be read", e);
+                reportFailureAndWait("what was picked before can't be read", e);
             }
         }
     }
 
     /** Processes the next batch of lines, runs the time-based checks (a tick), and saves the state if that is due. */
-    private void step() throws InterruptedException {
+    private void processNextBatch() throws InterruptedException {
         try {
-            if (feed.hasMissed()) {
+            if (feed.hasMissedLines()) {
                 catchUp();
             }
             List<StoredLine> lines =
-                    feed.next(now().steady() - lastLineAt < AWAKE_MILLIS ? TICK_MILLIS : SLOW_TICK_MILLIS);
+                    feed.poll(now().monotonicMillis() - lastLineMillis < IDLE_AFTER_MILLIS ? TICK_INTERVAL_MILLIS : IDLE_TICK_INTERVAL_MILLIS);
             PickTime now = now();
-            lastLineAt = lines.isEmpty() ? lastLineAt : now.steady();
+            lastLineMillis = lines.isEmpty() ? lastLineMillis : now.monotonicMillis();
             synchronized (this) {
-                lines.forEach(line -> add(line, now));
+                lines.forEach(line -> processLine(line, now));
                 unsavedLines += lines.size();
-                if (now.steady() - lastTick >= TICK_MILLIS) {
-                    lastTick = now.steady();
-                    picks.tick(now, this::isStopped, history.isFailing());
+                if (now.monotonicMillis() - lastTickMillis >= TICK_INTERVAL_MILLIS) {
+                    lastTickMillis = now.monotonicMillis();
+                    picks.tick(now, this::isStopped, history.isStoreFailing());
                 }
             }
-            if (saveNow || now.steady() - lastSave >= SAVE_MILLIS || unsavedLines >= SAVE_LINES) {
+            if (saveRequested || now.monotonicMillis() - lastSaveMillis >= SAVE_INTERVAL_MILLIS || unsavedLines >= MAX_UNSAVED_LINES) {
                 save();
             }
         } catch (DataAccessException e) {
             feed.markMissed();
-            failed("lines can't be read again", e);
+            reportFailureAndWait("lines can't be read again", e);
         }
     }
 
-    private void add(StoredLine line, PickTime now) {
+    private void processLine(StoredLine line, PickTime now) {
         try {
             // Only lines of AION's microservices have an instance number.
-            microserviceLines += line.line().number() > 0 ? 1 : 0;
+            microserviceLineCount += line.line().instanceNumber() > 0 ? 1 : 0;
             picks.add(line, now);
         } catch (RuntimeException e) {
             // One bad line must not stop the processing of the others.
             LOG.error(
-                    "line {} of {} was not looked at", line.place(), line.line().service(), e);
+                    "line {} of {} was not looked at", line.sequence(), line.line().service(), e);
         }
     }
 
     /** Processes the lines that were stored while the picker was stopped or too slow. */
     private void catchUp() throws InterruptedException {
         if (!history.awaitStored()) {
-            Thread.sleep(TICK_MILLIS);
+            Thread.sleep(TICK_INTERVAL_MILLIS);
             return;
         }
         feed.resume();
@@ -192,25 +192,25 @@ public final class Picker implements AutoCloseable {
             return;
         }
         List<Block> blocks = query(
-                state -> history.newest(block -> block.last() >= state.nextSequence(block.service()), MAX_BACKLOG));
+                state -> history.newestBlocks(block -> block.lastSequence() >= state.nextSequence(block.service()), MAX_BACKLOG_LINES));
         for (Block block : blocks) {
-            List<StoredLine> lines = history.lines(block);
-            lastLineAt = now().steady();
+            List<StoredLine> lines = history.readLines(block);
+            lastLineMillis = now().monotonicMillis();
             synchronized (this) {
-                lines.forEach(line -> add(line, new PickTime(LineHistory.timestamp(block, line), lastLineAt)));
+                lines.forEach(line -> processLine(line, new PickTime(LineHistory.plausibleTimestamp(block, line), lastLineMillis)));
                 unsavedLines += lines.size();
             }
         }
         synchronized (this) {
-            picks.caughtUp();
+            picks.markCaughtUp();
         }
         problem = "";
     }
 
     private void save() throws InterruptedException {
         List<StoredService> changed = query(Picks::takeChanged);
-        saveNow = false;
-        lastSave = now().steady();
+        saveRequested = false;
+        lastSaveMillis = now().monotonicMillis();
         unsavedLines = 0;
         if (changed.isEmpty()) {
             return;
@@ -223,7 +223,7 @@ public final class Picker implements AutoCloseable {
                 problem = "";
             }
         } catch (DataAccessException e) {
-            failed("what was picked can't be stored", e);
+            reportFailureAndWait("what was picked can't be stored", e);
         } finally {
             if (!written) {
                 synchronized (this) {
@@ -233,13 +233,13 @@ public final class Picker implements AutoCloseable {
         }
     }
 
-    private void failed(String message, DataAccessException e) throws InterruptedException {
+    private void reportFailureAndWait(String message, DataAccessException e) throws InterruptedException {
         if (problem.isEmpty()) {
             LOG.warn("{}: {}", message, e.getMessage());
         }
         problem = message + ": " + e.getMessage();
         if (!closed) {
-            Thread.sleep(TICK_MILLIS);
+            Thread.sleep(TICK_INTERVAL_MILLIS);
         }
     }
 
@@ -248,20 +248,20 @@ public final class Picker implements AutoCloseable {
         return query.apply(picks);
     }
 
-    interface Change<T, E extends Exception> {
+    interface PicksMutation<T, E extends Exception> {
         T apply(Picks picks) throws E;
     }
 
     /** Applies a change under the lock, and triggers an immediate save. */
-    <T, E extends Exception> T change(Change<T, E> change) throws E {
-        T answer;
+    <T, E extends Exception> T change(PicksMutation<T, E> change) throws E {
+        T result;
         synchronized (this) {
-            answer = change.apply(picks);
-            changes++;
+            result = change.apply(picks);
+            changeCount++;
         }
-        saveNow = true;
+        saveRequested = true;
         feed.wake();
-        return answer;
+        return result;
     }
 
     /** Replaces the rules. */
@@ -271,28 +271,28 @@ public final class Picker implements AutoCloseable {
 
     /** Returns a number that increases with every new pick or change, and when the saved state is loaded. */
     synchronized long version() {
-        return picks.count() + changes + (loaded ? 1 : 0);
+        return picks.pickedCount() + changeCount + (loaded ? 1 : 0);
     }
 
     /** Returns whether a microservice is not running, so that no output is expected from it. */
     synchronized boolean isStopped(String name) {
-        return !running.contains(name);
+        return !runningServices.contains(name);
     }
 
     /** Sets the names of the running microservices. */
     synchronized void setRunning(Set<String> names) {
-        running = names;
+        runningServices = names;
     }
 
-    /** Records that an instance crashed at {@code date}, in epoch milliseconds. Ignores a repeated report. */
-    void recordCrash(String service, int number, int copy, int code, long date) throws InterruptedException {
+    /** Records that an instance crashed at {@code exitTime}, in epoch milliseconds. Ignores a repeated report. */
+    void recordCrash(String service, int instanceNumber, int copy, int exitCode, long exitTime) throws InterruptedException {
         // An instance may run as several concurrent copies, and each copy needs its own key. The low 16 bits hold the
         // instance number, and the high bits the copy's index. The first copy's key is thus the instance number.
-        int instance = (copy - 1) << 16 | number;
-        if (loaded && !query(state -> state.isKnownCrash(service, instance, date, now())) && history.awaitStored()) {
-            List<StoredLine> last = history.beforeExit(service, number, date);
+        int instanceKey = (copy - 1) << 16 | instanceNumber;
+        if (loaded && !query(state -> state.isKnownCrash(service, instanceKey, exitTime, now())) && history.awaitStored()) {
+            List<StoredLine> lastLines = history.linesBeforeExit(service, instanceNumber, exitTime);
             change(state -> {
-                state.recordCrash(service, instance, code, date, last, now());
+                state.recordCrash(service, instanceKey, exitCode, exitTime, lastLines, now());
                 return true;
             });
         }

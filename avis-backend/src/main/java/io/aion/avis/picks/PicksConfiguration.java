@@ -15,8 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
     Picker.class,
     PickErasure.class,
     PickRules.class,
-    ExitWatch.class,
-    TroublePicks.class,
+    CrashPoller.class,
+    TroublePoller.class,
     RuleTrial.class,
     PickController.class,
     RulesController.class
@@ -31,7 +31,7 @@ public class PicksConfiguration {
     /** This bean also starts the {@link Picker}. */
     @Bean(initMethod = "start")
     PickScheduler pickRounds(
-            Picker picker, PickRules rules, ExitWatch endings, TroublePicks troubles, PickNotifier handOn) {
+            Picker picker, PickRules rules, CrashPoller endings, TroublePoller troubles, PickNotifier handOn) {
         return new PickScheduler(picker, rules, endings, troubles, handOn);
     }
 }

@@ -33,7 +33,7 @@ import org.springframework.dao.DataAccessException;
  */
 public final class RuleTrial {
 
-    private static final long DAY = Duration.ofDays(1).toMillis();
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
     /** Only this many of the newest lines are used, and replaying them takes about 3 s. */
     private static final int MAX_LINES = 300_000;
     /** The time limit, because a user is waiting for the result. */
@@ -59,11 +59,11 @@ public final class RuleTrial {
 
     /** Tests the rules in the given file content. Runs one test at a time, to limit CPU use. */
     synchronized Answer run(byte[] content) throws InterruptedException {
-        PickRulesFile.Parsed parsed = PickRulesFile.parse(content);
+        PickRulesFile.ParseResult parsed = PickRulesFile.parse(content);
         List<PickRules.Line> faults = new ArrayList<>(PickRules.Line.of(parsed.faults()));
         long now = clock.millis();
         if (parsed.rules().isEmpty()) {
-            return new Answer(faults, date(now - DAY), 0, List.of());
+            return new Answer(faults, formatTimestamp(now - DAY_MILLIS), 0, List.of());
         }
         List<PickRule> rules = parsed.rules().get();
         history.awaitStored();
@@ -76,32 +76,32 @@ public final class RuleTrial {
     }
 
     private Answer run(List<PickRule> rules, long now, List<PickRules.Line> faults) {
-        List<Block> blocks = history.newest(
-                block -> block.arrived() >= now - DAY && rules.stream().anyMatch(rule -> rule.isFor(block.service())),
+        List<Block> blocks = history.newestBlocks(
+                block -> block.arrivedAt() >= now - DAY_MILLIS && rules.stream().anyMatch(rule -> rule.appliesTo(block.service())),
                 MAX_LINES);
         long since =
-                Math.max(now - DAY, blocks.stream().mapToLong(Block::from).min().orElse(now - DAY));
+                Math.max(now - DAY_MILLIS, blocks.stream().mapToLong(Block::minTimestamp).min().orElse(now - DAY_MILLIS));
         long deadline = System.nanoTime() + TIME_LIMIT_NANOS;
-        int lines = 0;
+        int lineCount = 0;
         List<PickView> picks = new ArrayList<>();
         // Process each service separately, because blocks of different services overlap and time must not go backwards.
-        Map<String, List<Block>> services =
+        Map<String, List<Block>> blocksByService =
                 blocks.stream().collect(Collectors.groupingBy(Block::service, TreeMap::new, Collectors.toList()));
         // A silence rule fires when lines are missing, so include its service even if that has logged nothing.
-        rules.stream().filter(rule -> rule.silence() > 0).forEach(rule -> services.putIfAbsent(rule.from(), List.of()));
-        for (Map.Entry<String, List<Block>> service : services.entrySet()) {
+        rules.stream().filter(rule -> rule.silenceMillis() > 0).forEach(rule -> blocksByService.putIfAbsent(rule.sourceService(), List.of()));
+        for (Map.Entry<String, List<Block>> service : blocksByService.entrySet()) {
             // Allow 1,000 groups. Turn off the built-in detection and its learning period, so that only the rules
             // create picks. The rules' CPU budget never runs out, because its clock always returns 0.
             Picks trial = new Picks(new PickLimits(1_000, 0, true), new RuleTimeBudget(() -> 0));
             trial.setRules(
-                    rules.stream().filter(rule -> rule.isFor(service.getKey())).toList(), new PickTime(since, since));
+                    rules.stream().filter(rule -> rule.appliesTo(service.getKey())).toList(), new PickTime(since, since));
             for (Block block : service.getValue()) {
                 if (System.nanoTime() > deadline) {
                     faults.add(new PickRules.Line(
                             1, "this took too long, so not all lines were compared (say with 'from' whose are meant)"));
                     break;
                 }
-                lines += feed(block, since, trial);
+                lineCount += replayBlock(block, since, trial);
             }
             // Advance the monotonic time by 10 s, after which even an incomplete stack trace is evaluated. The other
             // arguments say that no service is stopped or blocked.
@@ -111,27 +111,27 @@ public final class RuleTrial {
                     trial.page(new PickView.Period(since, now + 1, now), true).picks());
         }
         picks.sort(Comparator.comparing(PickView::last).reversed());
-        return new Answer(faults, date(since), lines, picks.subList(0, Math.min(MAX_PICKS, picks.size())));
+        return new Answer(faults, formatTimestamp(since), lineCount, picks.subList(0, Math.min(MAX_PICKS, picks.size())));
     }
 
     /** Replays a block's lines from the time {@code since} on, and returns their number. */
-    private int feed(Block block, long since, Picks trial) {
-        int lines = 0;
-        long last = since;
-        for (StoredLine line : history.lines(block)) {
-            long date = LineHistory.timestamp(block, line);
-            if (date >= since) {
-                last = Math.max(last, date);
+    private int replayBlock(Block block, long since, Picks trial) {
+        int lineCount = 0;
+        long latestTime = since;
+        for (StoredLine line : history.readLines(block)) {
+            long timestamp = LineHistory.plausibleTimestamp(block, line);
+            if (timestamp >= since) {
+                latestTime = Math.max(latestTime, timestamp);
                 // Run the time-based checks as if no service had been stopped or blocked.
-                trial.tick(new PickTime(last, last), name -> false, false);
-                trial.add(line, new PickTime(last, last));
-                lines++;
+                trial.tick(new PickTime(latestTime, latestTime), name -> false, false);
+                trial.add(line, new PickTime(latestTime, latestTime));
+                lineCount++;
             }
         }
-        return lines;
+        return lineCount;
     }
 
-    private static String date(long millis) {
+    private static String formatTimestamp(long millis) {
         return Instant.ofEpochMilli(millis).toString();
     }
 }

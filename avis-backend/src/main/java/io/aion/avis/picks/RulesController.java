@@ -36,8 +36,8 @@ public final class RulesController {
         try {
             return rules.content();
         } catch (IOException e) {
-            LOG.warn("{} can't be read: {}", PickRulesFile.NAME, e.toString());
-            throw ProblemException.unavailable(PickRulesFile.NAME + " can't be read; give AION's user the right to");
+            LOG.warn("{} can't be read: {}", PickRulesFile.FILE_NAME, e.toString());
+            throw ProblemException.unavailable(PickRulesFile.FILE_NAME + " can't be read; give AION's user the right to");
         }
     }
 
@@ -45,12 +45,12 @@ public final class RulesController {
     @PutMapping
     ResponseEntity<PickRules.Content> replace(@RequestBody(required = false) byte @Nullable [] content) {
         try {
-            PickRules.Answer answer = rules.replace(content == null ? new byte[0] : content);
-            return ResponseEntity.status(answer.replaced() ? HttpStatus.OK : HttpStatus.UNPROCESSABLE_CONTENT)
-                    .body(answer.content());
+            PickRules.ReplaceResult result = rules.replace(content == null ? new byte[0] : content);
+            return ResponseEntity.status(result.replaced() ? HttpStatus.OK : HttpStatus.UNPROCESSABLE_CONTENT)
+                    .body(result.content());
         } catch (IOException e) {
-            LOG.warn("{} can't be written: {}", PickRulesFile.NAME, e.toString());
-            throw ProblemException.unavailable(PickRulesFile.NAME + " can't be written: "
+            LOG.warn("{} can't be written: {}", PickRulesFile.FILE_NAME, e.toString());
+            throw ProblemException.unavailable(PickRulesFile.FILE_NAME + " can't be written: "
                     + (rules.isReadOnly()
                             ? "its folder is mounted read-only here, as on Kubernetes; change the file on the node"
                             : "AION's user needs write permission and free disk space"));

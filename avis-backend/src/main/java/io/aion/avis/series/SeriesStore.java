@@ -41,10 +41,10 @@ public final class SeriesStore {
 
     private final Path folder;
     private final Clock clock;
-    private final Map<FieldPath, Series> series = new HashMap<>();
-    private final Set<FieldPath> changed = new HashSet<>();
+    private final Map<FieldPath, TimeSeries> seriesByField = new HashMap<>();
+    private final Set<FieldPath> changedFields = new HashSet<>();
     /** The fields whose file holds everything except the unsaved changes, so that a save only needs to append. */
-    private final Set<FieldPath> appendable = new HashSet<>();
+    private final Set<FieldPath> appendableFields = new HashSet<>();
 
     /** Creates a store. The folder is created with the first file. */
     public SeriesStore(Path folder, Clock clock) {
@@ -56,11 +56,11 @@ public final class SeriesStore {
      * Sets the fields to record. Files of other fields remain for 7 days, so that a mistake in services.yml loses no
      * history.
      */
-    public synchronized void keepOnly(Set<FieldPath> fields) {
-        series.keySet().retainAll(fields);
-        changed.retainAll(fields);
-        appendable.retainAll(fields);
-        fields.forEach(field -> series.computeIfAbsent(field, this::load));
+    public synchronized void recordOnly(Set<FieldPath> fields) {
+        seriesByField.keySet().retainAll(fields);
+        changedFields.retainAll(fields);
+        appendableFields.retainAll(fields);
+        fields.forEach(field -> seriesByField.computeIfAbsent(field, this::load));
     }
 
     /**
@@ -69,11 +69,11 @@ public final class SeriesStore {
      * @param at the time in epoch milliseconds; a future time counts as now
      */
     public synchronized void add(FieldPath field, long at, double value) {
-        Series history = series.get(field);
-        if (history != null && Double.isFinite(value)) {
+        TimeSeries timeSeries = seriesByField.get(field);
+        if (timeSeries != null && Double.isFinite(value)) {
             long now = clock.millis();
-            history.add(Math.min(at, now), value, now);
-            changed.add(field);
+            timeSeries.add(Math.min(at, now), value, now);
+            changedFields.add(field);
         }
     }
 
@@ -84,45 +84,45 @@ public final class SeriesStore {
      * @throws ProblemException if the field is not recorded, or the span is not between 1 s and 7 days
      */
     public synchronized Curve curve(FieldPath field, String span) {
-        Series history = series.get(field);
-        if (history == null) {
+        TimeSeries timeSeries = seriesByField.get(field);
+        if (timeSeries == null) {
             throw ProblemException.notFound(
                     "AION keeps no history of " + field + "; name it as a 'curve' in 'show' of a page");
         }
-        long millis = span.matches("[0-9]{4,10}") ? Long.parseLong(span) : 0;
-        if (millis < 1_000 || millis > Series.RETENTION.toMillis()) {
+        long spanMillis = span.matches("[0-9]{4,10}") ? Long.parseLong(span) : 0;
+        if (spanMillis < 1_000 || spanMillis > TimeSeries.RETENTION.toMillis()) {
             throw ProblemException.badRequest(
-                    "'span' must be 1000 to " + Series.RETENTION.toMillis() + " milliseconds, which are 7 days");
+                    "'span' must be 1000 to " + TimeSeries.RETENTION.toMillis() + " milliseconds, which are 7 days");
         }
-        return history.curve(Duration.ofMillis(millis), clock.millis());
+        return timeSeries.curve(Duration.ofMillis(spanMillis), clock.millis());
     }
 
     /** Writes the series that have changed, and deletes files that hold only values older than 7 days. */
     public synchronized void save() throws IOException {
-        List<Path> appended = new ArrayList<>();
-        for (FieldPath field : changed) {
-            Series history = Objects.requireNonNull(series.get(field));
-            Path file = file(field);
+        List<Path> appendedFiles = new ArrayList<>();
+        for (FieldPath field : changedFields) {
+            TimeSeries timeSeries = Objects.requireNonNull(seriesByField.get(field));
+            Path file = fileOf(field);
             // The field is added back only after a successful write, so a failure causes a full rewrite next time.
-            if (appendable.remove(field) && Files.exists(file) && Files.size(file) < MAX_FILE_BYTES) {
-                Files.writeString(file, "\n" + history.changes(), StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS);
-                appended.add(file);
+            if (appendableFields.remove(field) && Files.exists(file) && Files.size(file) < MAX_FILE_BYTES) {
+                Files.writeString(file, "\n" + timeSeries.encodeChanges(), StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS);
+                appendedFiles.add(file);
             } else {
-                new AtomicFile(file).write(history.text());
+                new AtomicFile(file).write(timeSeries.encodeAll());
             }
-            appendable.add(field);
+            appendableFields.add(field);
         }
-        for (Path file : appended) {
+        for (Path file : appendedFiles) {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 channel.force(false);
             }
         }
-        changed.clear();
+        changedFields.clear();
         if (Files.isDirectory(folder)) {
-            Instant oldest = clock.instant().minus(Series.RETENTION);
+            Instant cutoff = clock.instant().minus(TimeSeries.RETENTION);
             try (Stream<Path> files = Files.list(folder)) {
                 for (Path file : files.toList()) {
-                    if (Files.getLastModifiedTime(file).toInstant().isBefore(oldest)) {
+                    if (Files.getLastModifiedTime(file).toInstant().isBefore(cutoff)) {
                         Files.delete(file);
                     }
                 }
@@ -130,18 +130,18 @@ public final class SeriesStore {
         }
     }
 
-    private Series load(FieldPath field) {
+    private TimeSeries load(FieldPath field) {
         try {
-            String text = new AtomicFile(file(field)).read();
-            return text.isEmpty() ? new Series() : Series.parse(text);
+            String text = new AtomicFile(fileOf(field)).read();
+            return text.isEmpty() ? new TimeSeries() : TimeSeries.parse(text);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("the curve of {} begins anew, because {} can't be read: {}", field, file(field), e.toString());
-            return new Series();
+            LOG.warn("the curve of {} begins anew, because {} can't be read: {}", field, fileOf(field), e.toString());
+            return new TimeSeries();
         }
     }
 
     /** Names the file by a hash, because a field's name may be long and contain any character. */
-    private Path file(FieldPath field) {
+    private Path fileOf(FieldPath field) {
         return folder.resolve(UUID.nameUUIDFromBytes(field.toString().getBytes(StandardCharsets.UTF_8))
                 .toString());
     }

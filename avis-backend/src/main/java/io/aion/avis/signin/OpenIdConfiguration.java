@@ -30,10 +30,10 @@ class OpenIdConfiguration {
         // Spring's relaxed binding may list a registration twice, for example as my-works and myworks. The duplicate
         // has no matching provider, which would break all registrations.
         properties.getRegistration().keySet().removeIf(id -> !providers.has(id));
-        SupplierClientRegistrationRepository known =
+        SupplierClientRegistrationRepository lazyRepository =
                 new SupplierClientRegistrationRepository(() -> new InMemoryClientRegistrationRepository(
                         new OAuth2ClientPropertiesMapper(properties).asClientRegistrations()));
-        return known::findByRegistrationId;
+        return lazyRepository::findByRegistrationId;
     }
 
     @Bean

@@ -30,19 +30,19 @@ final class OpenIdLogin {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenIdLogin.class);
 
-    private static final String START = "/api/openid";
+    private static final String START_PATH = "/api/openid";
     /**
      * The address of the web page, to which the callback redirects. It is relative, so that it also works under a
      * reverse proxy's path prefix.
      */
-    private static final String PAGE = "../";
+    private static final String PAGE_URL = "../";
 
-    private static final int MAX_NAME = 64;
+    private static final int MAX_NAME_LENGTH = 64;
 
     private final ClientRegistrationRepository registrations;
     private final Providers providers;
     private final SignInProperties settings;
-    private final Callers callers;
+    private final CallerResolver callers;
     private final Sessions sessions;
     private final OpenIdRequests requests;
     private final SignInAudit audit;
@@ -51,7 +51,7 @@ final class OpenIdLogin {
             ClientRegistrationRepository registrations,
             Providers providers,
             SignInProperties settings,
-            Callers callers,
+            CallerResolver callers,
             Sessions sessions,
             OpenIdRequests requests,
             SignInAudit audit) {
@@ -70,28 +70,28 @@ final class OpenIdLogin {
                 .loginPage("/")
                 .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(new StartResolver())
                         .authorizationRequestRepository(requests))
-                .redirectionEndpoint(callback -> callback.baseUri(Providers.CALLBACK))
+                .redirectionEndpoint(callback -> callback.baseUri(Providers.CALLBACK_PATH))
                 .successHandler(this::signIn)
                 .failureHandler((request, response, reason) -> {
                     LOG.warn("a provider of OpenID Connect did not sign somebody in: {}", reason.getMessage());
-                    audit.add("", callers.of(request), "OpenID Connect", "refused: the provider signed nobody in");
+                    audit.recordSignIn("", callers.resolve(request), "OpenID Connect", "refused: the provider signed nobody in");
                     refuse(response);
                 }));
     }
 
     private void signIn(HttpServletRequest request, HttpServletResponse response, Authentication auth) {
-        Caller caller = callers.of(request);
+        Caller caller = callers.resolve(request);
         OAuth2User user = (OAuth2User) Objects.requireNonNull(auth.getPrincipal());
-        Optional<Role> role = settings.roles().role(user.getAttributes());
+        Optional<Role> role = settings.roleRules().roleFor(user.getAttributes());
         if (role.isEmpty() || !caller.encrypted() && !settings.plainText()) {
             LOG.warn(
                     "{} may not sign in: {}",
-                    name(user),
+                    displayName(user),
                     role.isEmpty()
-                            ? settings.roles().refusal(user.getAttributes())
+                            ? settings.roleRules().refusalReason(user.getAttributes())
                             : "the connection is not encrypted");
-            audit.add(
-                    name(user),
+            audit.recordSignIn(
+                    displayName(user),
                     caller,
                     "OpenID Connect",
                     role.isEmpty() ? "refused: no role" : "refused: not encrypted");
@@ -99,14 +99,14 @@ final class OpenIdLogin {
             return;
         }
         Sessions.OpenedSession opened =
-                sessions.open(new SignedInPerson(name(user), role.get(), SignedInPerson.Source.PROVIDER));
+                sessions.open(new SignedInPerson(displayName(user), role.get(), SignedInPerson.Source.PROVIDER));
         SessionCookie.SESSION.set(response, opened.id(), caller.encrypted());
-        audit.add(name(user), caller, "OpenID Connect", AuditEntry.DONE);
-        redirect(response, PAGE);
+        audit.recordSignIn(displayName(user), caller, "OpenID Connect", AuditEntry.DONE);
+        redirect(response, PAGE_URL);
     }
 
     /** Returns a readable user name. The provider's opaque subject id is only the fallback. */
-    private static String name(OAuth2User user) {
+    private static String displayName(OAuth2User user) {
         String name = Stream.of("preferred_username", "email", "name")
                 .map(user::<Object>getAttribute)
                 .filter(String.class::isInstance)
@@ -114,11 +114,11 @@ final class OpenIdLogin {
                 .findFirst()
                 .orElseGet(user::getName)
                 .replaceAll("\\p{C}", "");
-        return name.length() > MAX_NAME ? name.substring(0, MAX_NAME) : name;
+        return name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) : name;
     }
 
     private static void refuse(HttpServletResponse response) {
-        redirect(response, PAGE + "#sign-in=refused");
+        redirect(response, PAGE_URL + "#sign-in=refused");
     }
 
     private static void redirect(HttpServletResponse response, String address) {
@@ -133,12 +133,12 @@ final class OpenIdLogin {
     private final class StartResolver implements OAuth2AuthorizationRequestResolver {
 
         private final OAuth2AuthorizationRequestResolver resolver =
-                new DefaultOAuth2AuthorizationRequestResolver(registrations, START);
+                new DefaultOAuth2AuthorizationRequestResolver(registrations, START_PATH);
 
         @Override
         public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request) {
             String id = request.getParameter("provider");
-            boolean isStart = request.getRequestURI().equals(request.getContextPath() + START) && providers.has(id);
+            boolean isStart = request.getRequestURI().equals(request.getContextPath() + START_PATH) && providers.has(id);
             return isStart ? resolve(request, id) : null;
         }
 

@@ -23,28 +23,28 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
     /** Anybody can start a sign-in. To limit memory use, the oldest pending sign-ins are dropped beyond this number. */
     private static final int MAX_PENDING = 200;
 
-    private final Supplier<Instant> now;
+    private final Supplier<Instant> clock;
     private final Map<String, PendingSignIn> pending = new LinkedHashMap<>();
 
-    private record PendingSignIn(OAuth2AuthorizationRequest request, Instant since) {}
+    private record PendingSignIn(OAuth2AuthorizationRequest request, Instant startedAt) {}
 
-    /** Creates a store that uses the monotonic clock {@code now}. */
-    OpenIdRequests(Supplier<Instant> now) {
-        this.now = now;
+    /** Creates a store that uses the monotonic clock {@code clock}. */
+    OpenIdRequests(Supplier<Instant> clock) {
+        this.clock = clock;
     }
 
     @Override
     public synchronized void saveAuthorizationRequest(
-            @Nullable OAuth2AuthorizationRequest request, HttpServletRequest from, HttpServletResponse response) {
+            @Nullable OAuth2AuthorizationRequest request, HttpServletRequest httpRequest, HttpServletResponse response) {
         if (request == null) {
-            removeAuthorizationRequest(from, response);
+            removeAuthorizationRequest(httpRequest, response);
             return;
         }
         while (pending.size() >= MAX_PENDING) {
             pending.remove(pending.keySet().iterator().next());
         }
         String id = UUID.randomUUID().toString();
-        pending.put(id, new PendingSignIn(request, now.get()));
+        pending.put(id, new PendingSignIn(request, clock.get()));
         SessionCookie.OPEN_ID.set(
                 response,
                 id,
@@ -71,6 +71,6 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
     }
 
     private @Nullable OAuth2AuthorizationRequest unlessExpired(PendingSignIn signIn) {
-        return signIn.since().plus(MAX_AGE).isAfter(now.get()) ? signIn.request() : null;
+        return signIn.startedAt().plus(MAX_AGE).isAfter(clock.get()) ? signIn.request() : null;
     }
 }

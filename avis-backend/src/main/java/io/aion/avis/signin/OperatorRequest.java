@@ -20,10 +20,10 @@ final class OperatorRequest extends HttpServletRequestWrapper {
 
     private final Map<String, String> overrides = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    OperatorRequest(HttpServletRequest request, ApiToken token, String operator, String address) {
+    OperatorRequest(HttpServletRequest request, ApiToken token, String operatorName, String address) {
         super(request);
         overrides.put("Authorization", token.authorization());
-        overrides.put(CallerHeaders.USER, CallerHeaders.encode(operator));
+        overrides.put(CallerHeaders.USER, CallerHeaders.encode(operatorName));
         overrides.put(CallerHeaders.CLIENT, "page");
         overrides.put(CallerHeaders.ADDRESS, address);
     }

@@ -20,22 +20,22 @@ import org.springframework.http.HttpStatus;
 public final class PageSignIn {
 
     private final SignInProperties settings;
-    private final Callers callers;
+    private final CallerResolver callers;
     private final PasswordCheck passwords;
-    private final Function<String, Sessions> newSessions;
-    private final Map<String, Sessions> sessions = new ConcurrentHashMap<>();
+    private final Function<String, Sessions> sessionsFactory;
+    private final Map<String, Sessions> sessionsByPage = new ConcurrentHashMap<>();
     private final SignInAudit audit;
 
     PageSignIn(
             SignInProperties settings,
-            Callers callers,
+            CallerResolver callers,
             PasswordCheck passwords,
-            Function<String, Sessions> newSessions,
+            Function<String, Sessions> sessionsFactory,
             SignInAudit audit) {
         this.settings = settings;
         this.callers = callers;
         this.passwords = passwords;
-        this.newSessions = newSessions;
+        this.sessionsFactory = sessionsFactory;
         this.audit = audit;
     }
 
@@ -46,12 +46,12 @@ public final class PageSignIn {
      */
     public String signIn(UserPage page, String name, String password, HttpServletRequest request) {
         // Ignore the Origin header, which is opaque because the form is sandboxed.
-        Caller caller = callers.of(request, null);
-        return audit.attempt(name, caller, "page " + page.name(), () -> open(page, name, password, caller));
+        Caller caller = callers.resolve(request, null);
+        return audit.runAudited(name, caller, "page " + page.name(), () -> openSession(page, name, password, caller));
     }
 
-    private String open(UserPage page, String name, String password, Caller caller) {
-        if (caller.elsewhere() && !caller.encrypted() && !settings.plainText()) {
+    private String openSession(UserPage page, String name, String password, Caller caller) {
+        if (caller.remote() && !caller.encrypted() && !settings.plainText()) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
                     "this connection is not encrypted, so others could read the password; give the page a 'certificate' in services.yml");
@@ -71,41 +71,41 @@ public final class PageSignIn {
      * Returns the name of the session's user, or an empty optional if access is denied. A page that needs no sign-in
      * admits everybody under the name "".
      */
-    public Optional<String> user(UserPage page, String session) {
+    public Optional<String> user(UserPage page, String sessionId) {
         if (page.access() == UserPage.Access.OPEN) {
             return Optional.of("");
         }
         return sessionsOf(page)
-                .use(session)
+                .findAndTouch(sessionId)
                 .map(Session::person)
                 .filter(person -> admits(page, person.role()))
                 .map(SignedInPerson::name);
     }
 
     /** Returns the role of the session's user. Open pages have no roles. */
-    public Optional<Role> role(UserPage page, String session) {
+    public Optional<Role> role(UserPage page, String sessionId) {
         return page.access() == UserPage.Access.OPEN
                 ? Optional.empty()
-                : sessionsOf(page).use(session).map(one -> one.person().role());
+                : sessionsOf(page).findAndTouch(sessionId).map(activeSession -> activeSession.person().role());
     }
 
     /** Returns whether any user could sign in to the page. */
     public boolean hasUsers(UserPage page) {
-        return passwords.anyUserIs(role -> admits(page, role));
+        return passwords.hasUserWithRole(role -> admits(page, role));
     }
 
     /** Ends this session, if there is one. */
-    public void signOut(UserPage page, String session) {
-        sessionsOf(page).use(session).ifPresent(sessionsOf(page)::end);
+    public void signOut(UserPage page, String sessionId) {
+        sessionsOf(page).findAndTouch(sessionId).ifPresent(sessionsOf(page)::end);
     }
 
     /** Ends the sessions of this user on all pages. */
     void endSessionsOf(String user) {
-        sessions.values().forEach(ofPage -> ofPage.endSessionsOf(user));
+        sessionsByPage.values().forEach(pageSessions -> pageSessions.endSessionsOf(user));
     }
 
     private Sessions sessionsOf(UserPage page) {
-        return sessions.computeIfAbsent(page.name(), newSessions);
+        return sessionsByPage.computeIfAbsent(page.name(), sessionsFactory);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.aion.avis.signin;
 
-import io.aion.avis.signin.access.Attempts;
+import io.aion.avis.signin.access.AttemptLimiter;
 import io.aion.avis.signin.access.Caller;
 import io.aion.avis.signin.access.Role;
 import io.aion.avis.signin.access.SignedInPerson;
@@ -15,23 +15,23 @@ final class PasswordCheck {
 
     private final Users users;
     private final Passwords passwords;
-    private final Attempts attempts;
+    private final AttemptLimiter attempts;
 
-    PasswordCheck(Users users, Passwords passwords, Attempts attempts) {
+    PasswordCheck(Users users, Passwords passwords, AttemptLimiter attempts) {
         this.users = users;
         this.passwords = passwords;
         this.attempts = attempts;
     }
 
-    boolean anyUserIs(Predicate<Role> wanted) {
-        return users.all().stream().map(User::role).anyMatch(wanted);
+    boolean hasUserWithRole(Predicate<Role> roleFilter) {
+        return users.all().stream().map(User::role).anyMatch(roleFilter);
     }
 
     /** Returns the authenticated user. Throws an HTTP error for a wrong password, or after too many failures. */
     SignedInPerson authenticate(String typedName, String password, Caller caller) {
         Optional<String> name = User.name(typedName);
         String limitKey = name.orElse("");
-        if (!attempts.begin(caller.address(), limitKey)) {
+        if (!attempts.tryBegin(caller.address(), limitKey)) {
             throw ProblemResponses.of(
                     HttpStatus.TOO_MANY_REQUESTS, "too many wrong passwords; try again in a quarter of an hour");
         }
@@ -40,7 +40,7 @@ final class PasswordCheck {
         if (!passwords.matches(password, user == null ? null : user.hash()) || user == null) {
             throw ProblemResponses.of(HttpStatus.FORBIDDEN, "name or password is wrong");
         }
-        attempts.succeeded(caller.address(), limitKey);
+        attempts.recordSuccess(caller.address(), limitKey);
         return new SignedInPerson(user.name(), user.role(), SignedInPerson.Source.PASSWORD);
     }
 }

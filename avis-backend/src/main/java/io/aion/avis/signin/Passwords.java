@@ -19,7 +19,7 @@ final class Passwords {
     /** bcrypt ignores everything after 72 bytes. */
     private static final int MAX_BYTES = 72;
 
-    private static final int WAIT_SECONDS = 10;
+    private static final int MAX_WAIT_SECONDS = 10;
 
     private final Semaphore permit = new Semaphore(1, true);
     /** Prefixes each hash with its algorithm, so that the algorithm can be replaced later. */
@@ -30,21 +30,21 @@ final class Passwords {
 
     String hash(String password) {
         int length = password.codePointCount(0, password.length());
-        if (length < MIN_CHARS || bytes(password) > MAX_BYTES) {
+        if (length < MIN_CHARS || byteLength(password) > MAX_BYTES) {
             throw ProblemException.badRequest("a password needs at least " + MIN_CHARS + " characters, and at most "
-                    + MAX_BYTES + " bytes; this one has " + length + " characters in " + bytes(password) + " bytes");
+                    + MAX_BYTES + " bytes; this one has " + length + " characters in " + byteLength(password) + " bytes");
         }
-        return exclusively(() -> encode(password));
+        return runExclusively(() -> encode(password));
     }
 
     /** Verifies a password. Takes equally long for a null hash, so that timing does not reveal which users exist. */
     boolean matches(String password, @Nullable String hash) {
-        return exclusively(() -> {
+        return runExclusively(() -> {
             if (dummyHash == null) {
                 dummyHash = encode("nobody has this password");
             }
-            boolean valid = bytes(password) <= MAX_BYTES && encoder.matches(password, hash == null ? dummyHash : hash);
-            return valid && hash != null;
+            boolean isMatch = byteLength(password) <= MAX_BYTES && encoder.matches(password, hash == null ? dummyHash : hash);
+            return isMatch && hash != null;
         });
     }
 
@@ -52,9 +52,9 @@ final class Passwords {
         return Objects.requireNonNull(encoder.encode(password));
     }
 
-    private <T> T exclusively(Supplier<T> work) {
+    private <T> T runExclusively(Supplier<T> work) {
         try {
-            if (!permit.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!permit.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 throw ProblemException.unavailable("too many people sign in at this moment; try again");
             }
         } catch (InterruptedException e) {
@@ -68,7 +68,7 @@ final class Passwords {
         }
     }
 
-    private static int bytes(String password) {
+    private static int byteLength(String password) {
         return password.getBytes(StandardCharsets.UTF_8).length;
     }
 }

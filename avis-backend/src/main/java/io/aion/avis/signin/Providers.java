@@ -14,12 +14,12 @@ import org.springframework.core.env.Environment;
 public final class Providers {
 
     /** The callback path to which a provider redirects. */
-    static final String CALLBACK = "/api/openid-back";
+    static final String CALLBACK_PATH = "/api/openid-back";
 
-    private static final String REGISTRATIONS = "spring.security.oauth2.client.registration";
+    private static final String REGISTRATIONS_PREFIX = "spring.security.oauth2.client.registration";
 
     /** The providers, sorted by id. */
-    private final List<Provider> all;
+    private final List<Provider> providers;
 
     /**
      * An OpenID Connect provider.
@@ -35,23 +35,23 @@ public final class Providers {
 
     Providers(Environment environment) {
         Map<String, Registration> registrations = new TreeMap<>(Binder.get(environment)
-                .bind(REGISTRATIONS, Bindable.mapOf(String.class, Registration.class))
+                .bind(REGISTRATIONS_PREFIX, Bindable.mapOf(String.class, Registration.class))
                 .orElseGet(Map::of));
         // Remove duplicates. If a file configures "my-works" and an environment variable has MYWORKS, Spring binds two
         // equal entries: "my-works" and "myworks".
         List.copyOf(registrations.keySet()).stream()
-                .filter(id -> !id.equals(asVariable(id)))
-                .forEach(id -> registrations.remove(asVariable(id)));
+                .filter(id -> !id.equals(toEnvironmentForm(id)))
+                .forEach(id -> registrations.remove(toEnvironmentForm(id)));
         registrations.forEach((id, registration) -> {
             // The URI must be explicit, because AION does not know its public address behind a proxy.
             if (registration.redirectUri() == null
-                    || !registration.redirectUri().endsWith(CALLBACK)) {
+                    || !registration.redirectUri().endsWith(CALLBACK_PATH)) {
                 throw new IllegalArgumentException(
-                        REGISTRATIONS + "." + id + ".redirect-uri must be the address of the" + " page with "
-                                + CALLBACK.substring(1) + " at its end, such as https://device.example" + CALLBACK);
+                        REGISTRATIONS_PREFIX + "." + id + ".redirect-uri must be the address of the" + " page with "
+                                + CALLBACK_PATH.substring(1) + " at its end, such as https://device.example" + CALLBACK_PATH);
             }
         });
-        all = registrations.entrySet().stream()
+        providers = registrations.entrySet().stream()
                 .map(entry -> new Provider(
                         entry.getKey(),
                         Objects.requireNonNullElse(entry.getValue().clientName(), entry.getKey())))
@@ -59,19 +59,19 @@ public final class Providers {
     }
 
     /** Returns an id as Spring derives it from an environment variable's name. */
-    private static String asVariable(String id) {
+    private static String toEnvironmentForm(String id) {
         return id.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
     boolean has(@Nullable String id) {
-        return all.stream().anyMatch(provider -> provider.id().equals(id));
+        return providers.stream().anyMatch(provider -> provider.id().equals(id));
     }
 
     List<Provider> all() {
-        return all;
+        return providers;
     }
 
     boolean hasAny() {
-        return !all.isEmpty();
+        return !providers.isEmpty();
     }
 }

@@ -10,7 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
  */
 public final class SecurityAutoConfigurationFilter implements AutoConfigurationImportFilter {
 
-    private static final String SECURITY = "org.springframework.boot.security.";
+    private static final String SECURITY_PACKAGE = "org.springframework.boot.security.";
 
     @Override
     public boolean[] match(@Nullable String[] classes, AutoConfigurationMetadata metadata) {
@@ -18,7 +18,7 @@ public final class SecurityAutoConfigurationFilter implements AutoConfigurationI
         for (int i = 0; i < classes.length; i++) {
             String name = classes[i];
             // A null entry is a class that an earlier filter has already removed.
-            matches[i] = name == null || !name.startsWith(SECURITY);
+            matches[i] = name == null || !name.startsWith(SECURITY_PACKAGE);
         }
         return matches;
     }

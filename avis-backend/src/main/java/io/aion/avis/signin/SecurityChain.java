@@ -22,17 +22,17 @@ final class SecurityChain implements AutoCloseable {
         this.providers = providers;
     }
 
-    Filter filter(ServletContext server) {
+    Filter getOrCreateFilter(ServletContext servletContext) {
         Filter current = filter;
-        return current == null ? create(server) : current;
+        return current == null ? create(servletContext) : current;
     }
 
-    private synchronized Filter create(ServletContext server) {
+    private synchronized Filter create(ServletContext servletContext) {
         Filter current = filter;
         if (current == null) {
             AnnotationConfigWebApplicationContext child = new AnnotationConfigWebApplicationContext();
             child.setParent(parent);
-            child.setServletContext(server);
+            child.setServletContext(servletContext);
             child.setId("sign-in");
             child.register(SecurityConfiguration.class);
             if (providers.hasAny()) {

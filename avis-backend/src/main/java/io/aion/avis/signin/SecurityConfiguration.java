@@ -35,24 +35,24 @@ class SecurityConfiguration {
             Sessions sessions,
             ObjectProvider<OpenIdLogin> providers,
             SignInAudit audit,
-            Callers callers) {
+            CallerResolver callers) {
         providers.ifAvailable(login -> login.addTo(http));
-        return http.securityContext(context -> context.securityContextRepository(new SessionContexts(sessions)))
-                .csrf(csrf -> csrf.csrfTokenRepository(new SessionCsrf())
+        return http.securityContext(context -> context.securityContextRepository(new SessionContextRepository(sessions)))
+                .csrf(csrf -> csrf.csrfTokenRepository(new SessionCsrfRepository())
                         .csrfTokenRequestHandler(new CsrfTokenRequestAttributeHandler())
                         .requireCsrfProtectionMatcher(SecurityConfiguration::needsCsrf))
-                .authorizeHttpRequests(calls -> calls.requestMatchers(SecurityConfiguration::isSession)
+                .authorizeHttpRequests(requests -> requests.requestMatchers(SecurityConfiguration::isSessionEndpoint)
                         .permitAll()
                         .requestMatchers(ApiGuard::isReading)
                         .hasAnyRole(Role.VIEWER.name(), Role.OPERATOR.name())
                         .anyRequest()
                         .hasRole(Role.OPERATOR.name()))
-                .exceptionHandling(refusals -> refusals.authenticationEntryPoint((request, response, _) -> {
-                            audit.refused(request, callers.of(request), HttpStatus.UNAUTHORIZED);
+                .exceptionHandling(handling -> handling.authenticationEntryPoint((request, response, _) -> {
+                            audit.recordRejection(request, callers.resolve(request), HttpStatus.UNAUTHORIZED);
                             askForSignIn(response);
                         })
                         .accessDeniedHandler((request, response, reason) -> {
-                            audit.refused(request, callers.of(request), HttpStatus.FORBIDDEN);
+                            audit.recordRejection(request, callers.resolve(request), HttpStatus.FORBIDDEN);
                             refuse(response, reason);
                         }))
                 // Leave HSTS to the domain's owner. Browsers would apply it to all ports and subdomains of the host,
@@ -89,11 +89,11 @@ class SecurityConfiguration {
      */
     private static boolean needsCsrf(HttpServletRequest request) {
         return !ApiGuard.isReading(request)
-                && SessionAuthentication.session().isPresent()
-                && !(isSession(request) && request.getMethod().equals("POST"));
+                && SessionAuthentication.currentSession().isPresent()
+                && !(isSessionEndpoint(request) && request.getMethod().equals("POST"));
     }
 
-    private static boolean isSession(HttpServletRequest request) {
+    private static boolean isSessionEndpoint(HttpServletRequest request) {
         return request.getRequestURI().equals(request.getContextPath() + SessionController.PATH);
     }
 

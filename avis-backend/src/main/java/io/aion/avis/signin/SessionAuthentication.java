@@ -20,7 +20,7 @@ final class SessionAuthentication extends AbstractAuthenticationToken {
     }
 
     /** Returns the session of the current request. */
-    static Optional<Session> session() {
+    static Optional<Session> currentSession() {
         return SecurityContextHolder.getContext().getAuthentication() instanceof SessionAuthentication signedIn
                 ? Optional.of(signedIn.session)
                 : Optional.empty();

@@ -22,11 +22,11 @@ final class SessionBoundResponse extends HttpServletResponseWrapper {
 
     @Override
     public ServletOutputStream getOutputStream() throws IOException {
-        return new Output(super.getOutputStream());
+        return new SessionBoundStream(super.getOutputStream());
     }
 
-    private void check() throws IOException {
-        if (session.ended()) {
+    private void abortIfSessionEnded() throws IOException {
+        if (session.hasEnded()) {
             if (request.isAsyncStarted()) {
                 // The servlet container would otherwise keep the asynchronous request open.
                 request.getAsyncContext().complete();
@@ -35,29 +35,29 @@ final class SessionBoundResponse extends HttpServletResponseWrapper {
         }
     }
 
-    private final class Output extends ServletOutputStream {
+    private final class SessionBoundStream extends ServletOutputStream {
 
         private final ServletOutputStream out;
 
-        Output(ServletOutputStream out) {
+        SessionBoundStream(ServletOutputStream out) {
             this.out = out;
         }
 
         @Override
-        public void write(int one) throws IOException {
-            check();
-            out.write(one);
+        public void write(int b) throws IOException {
+            abortIfSessionEnded();
+            out.write(b);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            check();
+            abortIfSessionEnded();
             out.write(bytes, offset, length);
         }
 
         @Override
         public void flush() throws IOException {
-            check();
+            abortIfSessionEnded();
             out.flush();
         }
 

@@ -30,21 +30,21 @@ public final class SessionController {
     static final String PATH = "/api/session";
 
     private final SignInProperties settings;
-    private final Callers callers;
+    private final CallerResolver callers;
     private final Users users;
     private final Providers providers;
     private final PasswordCheck passwords;
-    private final Codes codes;
+    private final SignInCodes codes;
     private final Sessions sessions;
     private final SignInAudit audit;
 
     SessionController(
             SignInProperties settings,
-            Callers callers,
+            CallerResolver callers,
             Users users,
             Providers providers,
             PasswordCheck passwords,
-            Codes codes,
+            SignInCodes codes,
             Sessions sessions,
             SignInAudit audit) {
         this.settings = settings;
@@ -87,10 +87,10 @@ public final class SessionController {
     /** Returns the signed-in user, or the available ways to sign in. */
     @GetMapping
     public ResponseEntity<SessionView> session(HttpServletRequest request) {
-        Caller caller = callers.of(request);
-        return answer(
-                caller.elsewhere()
-                        ? SessionAuthentication.session()
+        Caller caller = callers.resolve(request);
+        return uncachedResponse(
+                caller.remote()
+                        ? SessionAuthentication.currentSession()
                                 .map(SessionController::view)
                                 .orElseGet(() -> anonymousView(caller))
                         // A local caller needs no session, so only `here` is set.
@@ -101,32 +101,32 @@ public final class SessionController {
     @PostMapping
     public ResponseEntity<SessionView> signIn(
             @RequestBody Credentials shown, HttpServletRequest request, HttpServletResponse response) {
-        Caller caller = callers.of(request);
-        if (!caller.elsewhere()) {
+        Caller caller = callers.resolve(request);
+        if (!caller.remote()) {
             throw ProblemException.conflict(
                     "nobody signs in on the machine itself; 'aionctl web' prints an address that allows" + " changes");
         }
-        refusePlainText(caller, settings);
+        requireEncryption(caller, settings);
         SignedInPerson person = shown.code().isEmpty()
-                ? audit.attempt(shown.name(), caller, "password", () -> byPassword(shown, caller))
-                : audit.attempt("", caller, "code", () -> byCode(shown.code()));
-        SessionAuthentication.session().ifPresent(sessions::end);
+                ? audit.runAudited(shown.name(), caller, "password", () -> authenticateByPassword(shown, caller))
+                : audit.runAudited("", caller, "code", () -> authenticateByCode(shown.code()));
+        SessionAuthentication.currentSession().ifPresent(sessions::end);
         Sessions.OpenedSession opened = sessions.open(person);
         SessionCookie.SESSION.set(response, opened.id(), caller.encrypted());
-        return answer(view(opened.session()));
+        return uncachedResponse(view(opened.session()));
     }
 
     /** Signs out. */
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void signOut(HttpServletRequest request, HttpServletResponse response) {
-        SessionAuthentication.session().ifPresent(sessions::end);
-        SessionCookie.SESSION.remove(response, callers.of(request).encrypted());
+        SessionAuthentication.currentSession().ifPresent(sessions::end);
+        SessionCookie.SESSION.remove(response, callers.resolve(request).encrypted());
     }
 
     /** Rejects a remote caller whose connection is not encrypted, unless the settings allow plain text. */
-    static void refusePlainText(Caller caller, SignInProperties settings) {
-        if (caller.elsewhere() && !caller.encrypted() && !settings.plainText()) {
+    static void requireEncryption(Caller caller, SignInProperties settings) {
+        if (caller.remote() && !caller.encrypted() && !settings.plainText()) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
                     "this connection is not encrypted, so others could read the password. Use https through a reverse"
@@ -136,8 +136,8 @@ public final class SessionController {
         }
     }
 
-    private SignedInPerson byPassword(Credentials login, Caller caller) {
-        SignedInPerson person = passwords.authenticate(login.name(), login.password(), caller);
+    private SignedInPerson authenticateByPassword(Credentials credentials, Caller caller) {
+        SignedInPerson person = passwords.authenticate(credentials.name(), credentials.password(), caller);
         if (person.role() == Role.SCREEN) {
             throw ProblemException.conflict(
                     "the role screen is only for the pages of services.yml; open the address of your screen");
@@ -145,25 +145,25 @@ public final class SessionController {
         return person;
     }
 
-    private SignedInPerson byCode(String code) {
+    private SignedInPerson authenticateByCode(String code) {
         // Consumes the code, or throws if it is invalid. A session does not need the returned token.
         SignInController.exchange(codes, code);
         return new SignedInPerson("", Role.OPERATOR, SignedInPerson.Source.CODE);
     }
 
     private SessionView anonymousView(Caller caller) {
-        boolean plainText = !caller.encrypted() && !settings.plainText();
+        boolean needsEncryption = !caller.encrypted() && !settings.plainText();
         // Name what prevents a sign-in: missing encryption, or else the lack of any user and provider.
-        String obstacle = plainText ? "plain-text" : !users.all().isEmpty() || providers.hasAny() ? "" : "no-users";
+        String obstacle = needsEncryption ? "plain-text" : !users.all().isEmpty() || providers.hasAny() ? "" : "no-users";
         return new SessionView(false, "", "", "", obstacle, providers.all());
     }
 
     private static SessionView view(Session session) {
         SignedInPerson person = session.person();
-        return new SessionView(false, person.name(), person.role().toString(), session.csrf(), "", List.of());
+        return new SessionView(false, person.name(), person.role().toString(), session.csrfToken(), "", List.of());
     }
 
-    private static ResponseEntity<SessionView> answer(SessionView view) {
+    private static ResponseEntity<SessionView> uncachedResponse(SessionView view) {
         return ResponseEntity.ok().header(HttpHeaders.CACHE_CONTROL, "no-store").body(view);
     }
 }

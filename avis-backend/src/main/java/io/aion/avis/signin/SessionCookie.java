@@ -19,22 +19,22 @@ enum SessionCookie {
     /** Identifies a pending OpenID Connect sign-in. */
     OPEN_ID("aion-openid");
 
-    private final String cookie;
+    private final String cookieName;
 
-    SessionCookie(String cookie) {
-        this.cookie = cookie;
+    SessionCookie(String cookieName) {
+        this.cookieName = cookieName;
     }
 
     Optional<String> read(HttpServletRequest request) {
-        return Optional.ofNullable(WebUtils.getCookie(request, cookie)).map(Cookie::getValue);
+        return Optional.ofNullable(WebUtils.getCookie(request, cookieName)).map(Cookie::getValue);
     }
 
     void set(HttpServletResponse response, String id, boolean encrypted) {
-        write(response, ResponseCookie.from(cookie, id), encrypted);
+        write(response, ResponseCookie.from(cookieName, id), encrypted);
     }
 
     void remove(HttpServletResponse response, boolean encrypted) {
-        write(response, ResponseCookie.from(cookie, "").maxAge(Duration.ZERO), encrypted);
+        write(response, ResponseCookie.from(cookieName, "").maxAge(Duration.ZERO), encrypted);
     }
 
     private static void write(

@@ -63,60 +63,60 @@ final class SessionFile {
      * Returns a store for one page's sessions.
      *
      * @param page the page's name, or empty for AION's own page
-     * @param persists selects the users whose sessions survive a restart; only sessions opened with a password do
+     * @param shouldPersist selects the users whose sessions survive a restart; only sessions opened with a password do
      */
-    SessionStore storeFor(String page, Predicate<SignedInPerson> persists) {
+    SessionStore storeFor(String page, Predicate<SignedInPerson> shouldPersist) {
         return new SessionStore() {
             @Override
             public void touch(String id, SignedInPerson person) {
-                if (person.source() == SignedInPerson.Source.PASSWORD && persists.test(person)) {
-                    keep(key(page, id), person.name());
+                if (person.source() == SignedInPerson.Source.PASSWORD && shouldPersist.test(person)) {
+                    saveOrTouch(key(page, id), person.name());
                 }
             }
 
             @Override
             public void remove(String id) {
-                forget(key(page, id));
+                delete(key(page, id));
             }
 
             @Override
             public Optional<SignedInPerson> load(String id) {
-                return user(key(page, id))
+                return findUser(key(page, id))
                         .map(user -> new SignedInPerson(user.name(), user.role(), SignedInPerson.Source.PASSWORD));
             }
         };
     }
 
     /** Stores a new session, or updates its time of last use at most once per {@link #WRITE_INTERVAL}. */
-    private synchronized void keep(String key, String name) {
-        StoredSession before = sessions.get(key);
-        if (before != null && age(before) < WRITE_INTERVAL.toMillis()) {
+    private synchronized void saveOrTouch(String key, String userName) {
+        StoredSession existing = sessions.get(key);
+        if (existing != null && idleMillis(existing) < WRITE_INTERVAL.toMillis()) {
             return;
         }
-        Optional<String> user =
-                before == null ? users.find(name).map(one -> ContentHash.of(one.line())) : Optional.of(before.user());
-        user.ifPresent(digest -> {
-            sessions.put(key, new StoredSession(digest, clock.millis()));
+        Optional<String> userHash =
+                existing == null ? users.find(userName).map(account -> ContentHash.of(account.toLine())) : Optional.of(existing.user());
+        userHash.ifPresent(hash -> {
+            sessions.put(key, new StoredSession(hash, clock.millis()));
             write();
         });
     }
 
-    private synchronized void forget(String key) {
+    private synchronized void delete(String key) {
         if (sessions.remove(key) != null) {
             write();
         }
     }
 
-    private synchronized Optional<User> user(String key) {
+    private synchronized Optional<User> findUser(String key) {
         return Optional.ofNullable(sessions.get(key))
-                .filter(stored -> age(stored) < MAX_IDLE.toMillis())
+                .filter(stored -> idleMillis(stored) < MAX_IDLE.toMillis())
                 .flatMap(stored -> users.all().stream()
-                        .filter(user -> ContentHash.of(user.line()).equals(stored.user()))
+                        .filter(user -> ContentHash.of(user.toLine()).equals(stored.user()))
                         .findFirst());
     }
 
     private void write() {
-        sessions.values().removeIf(stored -> age(stored) >= MAX_IDLE.toMillis());
+        sessions.values().removeIf(stored -> idleMillis(stored) >= MAX_IDLE.toMillis());
         try {
             file.write(JsonMapper.shared().writeValueAsString(sessions));
         } catch (IOException e) {
@@ -129,7 +129,7 @@ final class SessionFile {
      * Returns the milliseconds since a session's last use. If the device has booted with a past date, the result is
      * negative, and the session stays valid.
      */
-    private long age(StoredSession stored) {
+    private long idleMillis(StoredSession stored) {
         return clock.millis() - stored.used();
     }
 

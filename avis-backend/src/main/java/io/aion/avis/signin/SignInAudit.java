@@ -22,7 +22,7 @@ final class SignInAudit {
         this.users = users;
     }
 
-    static String address(Caller caller) {
+    static String displayAddress(Caller caller) {
         return caller.address().isEmpty() ? "behind a proxy" : caller.address();
     }
 
@@ -30,34 +30,34 @@ final class SignInAudit {
      * Runs a sign-in, and records its outcome. Omits an unknown user name, which may be a password typed into the wrong
      * field.
      */
-    <T> T attempt(String typedName, Caller caller, String subject, Supplier<T> signIn) {
-        String person =
+    <T> T runAudited(String typedName, Caller caller, String subject, Supplier<T> signIn) {
+        String userName =
                 User.name(typedName).flatMap(users::find).map(User::name).orElse("");
         try {
             T result = signIn.get();
-            add(person, caller, subject, AuditEntry.DONE);
+            recordSignIn(userName, caller, subject, AuditEntry.DONE);
             return result;
         } catch (ErrorResponseException e) {
-            add(person, caller, subject, "refused: " + e.getBody().getDetail());
+            recordSignIn(userName, caller, subject, "refused: " + e.getBody().getDetail());
             throw e;
         }
     }
 
     /** Records a modifying request that was rejected before it reached {@link AuditFilter}. */
-    void refused(HttpServletRequest request, Caller caller, HttpStatus status) {
+    void recordRejection(HttpServletRequest request, Caller caller, HttpStatus status) {
         if (!ApiGuard.isReading(request)) {
             log.add(
                     AuditFilter.action(request),
-                    SessionAuthentication.session()
+                    SessionAuthentication.currentSession()
                             .map(session -> session.person().name())
                             .orElse(""),
-                    "page " + address(caller),
+                    "page " + displayAddress(caller),
                     request.getMethod() + " " + request.getRequestURI(),
                     "refused: status " + status.value());
         }
     }
 
-    void add(String person, Caller caller, String subject, String result) {
-        log.add("sign-in", person, "page " + address(caller), subject, result);
+    void recordSignIn(String userName, Caller caller, String subject, String result) {
+        log.add("sign-in", userName, "page " + displayAddress(caller), subject, result);
     }
 }

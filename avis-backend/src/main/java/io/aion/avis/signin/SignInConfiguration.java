@@ -1,6 +1,6 @@
 package io.aion.avis.signin;
 
-import io.aion.avis.signin.access.Attempts;
+import io.aion.avis.signin.access.AttemptLimiter;
 import io.aion.avis.signin.access.Role;
 import io.aion.avis.signin.access.SessionStore;
 import io.aion.avis.signin.access.Sessions;
@@ -32,7 +32,7 @@ import org.springframework.security.crypto.keygen.Base64StringKeyGenerator;
 public class SignInConfiguration {
 
     /** The number of random bytes in a session id. */
-    private static final int ID_BYTES = 32;
+    private static final int SESSION_ID_BYTES = 32;
 
     /**
      * Exempts the paths for one-time sign-in codes from the token check. A browser exchanges such a code for the API
@@ -50,13 +50,13 @@ public class SignInConfiguration {
     }
 
     @Bean
-    Codes signInCodes(SignInProperties properties, Clock clock) {
-        return new Codes(properties.limits(), new SteadyClock(clock)::now);
+    SignInCodes signInCodes(SignInProperties properties, Clock clock) {
+        return new SignInCodes(properties.codeLimits(), new SteadyClock(clock)::now);
     }
 
     @Bean
-    Callers callers(SignInProperties settings) {
-        return new Callers(settings.proxies());
+    CallerResolver callers(SignInProperties settings) {
+        return new CallerResolver(settings.proxies());
     }
 
     @Bean
@@ -65,8 +65,8 @@ public class SignInConfiguration {
     }
 
     @Bean
-    Attempts signInAttempts(SignInProperties settings, Clock clock) {
-        return new Attempts(settings.attemptLimits(), new SteadyClock(clock)::now);
+    AttemptLimiter signInAttempts(SignInProperties settings, Clock clock) {
+        return new AttemptLimiter(settings.attemptLimits(), new SteadyClock(clock)::now);
     }
 
     @Bean
@@ -78,7 +78,7 @@ public class SignInConfiguration {
     @Bean
     PageSignIn pageSignIn(
             SignInProperties settings,
-            Callers callers,
+            CallerResolver callers,
             PasswordCheck passwords,
             SignInAudit audit,
             SessionFile file,
@@ -101,7 +101,7 @@ public class SignInConfiguration {
     }
 
     private static Sessions newSessions(SignInProperties settings, SessionStore store, Clock clock) {
-        var ids = new Base64StringKeyGenerator(Base64.getUrlEncoder().withoutPadding(), ID_BYTES);
-        return new Sessions(settings.sessionLimits(), new SteadyClock(clock)::now, ids::generateKey, store);
+        var idGenerator = new Base64StringKeyGenerator(Base64.getUrlEncoder().withoutPadding(), SESSION_ID_BYTES);
+        return new Sessions(settings.sessionLimits(), new SteadyClock(clock)::now, idGenerator::generateKey, store);
     }
 }

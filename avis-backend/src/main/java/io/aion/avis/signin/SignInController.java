@@ -23,27 +23,27 @@ import org.springframework.web.bind.annotation.RestController;
 public final class SignInController {
 
     /** The path at which a browser exchanges its code. */
-    static final String SIGN_IN = "/api/page/sign-in";
+    static final String SIGN_IN_PATH = "/api/page/sign-in";
 
-    private static final String BEARER = "Bearer ";
+    private static final String BEARER_PREFIX = "Bearer ";
 
-    private final Codes codes;
+    private final SignInCodes codes;
     private final ApiToken token;
-    private final PageFiles page;
-    private final Callers callers;
+    private final PageFiles pageFiles;
+    private final CallerResolver callers;
     private final SignInProperties settings;
     private final SignInAudit audit;
 
     SignInController(
-            Codes codes,
+            SignInCodes codes,
             ApiToken token,
-            PageFiles page,
-            Callers callers,
+            PageFiles pageFiles,
+            CallerResolver callers,
             SignInProperties settings,
             SignInAudit audit) {
         this.codes = codes;
         this.token = token;
-        this.page = page;
+        this.pageFiles = pageFiles;
         this.callers = callers;
         this.settings = settings;
         this.audit = audit;
@@ -72,13 +72,13 @@ public final class SignInController {
     /** Creates a one-time code for a sign-in link. The code can be exchanged for the caller's token. */
     @PostMapping("/codes")
     public ResponseEntity<Code> code(@RequestHeader(name = "Authorization", defaultValue = "") String authorization) {
-        String bearer = authorization.startsWith(BEARER) ? authorization.substring(BEARER.length()) : "";
+        String bearer = authorization.startsWith(BEARER_PREFIX) ? authorization.substring(BEARER_PREFIX.length()) : "";
         if (!token.matches(bearer)) {
             throw ProblemResponses.of(
                     HttpStatus.UNAUTHORIZED,
                     "a code needs the token in AION_HOME/token as 'Authorization: Bearer TOKEN'");
         }
-        if (!page.isBundled()) {
+        if (!pageFiles.isBundled()) {
             throw ProblemException.unavailable(
                     "this AION was built without its web page, which needs Node.js 18 or later with"
                             + " npm (sudo apt-get install nodejs npm) when AION is built");
@@ -89,20 +89,20 @@ public final class SignInController {
     /** Exchanges a one-time code for the API token. */
     @PostMapping("/sign-in")
     public ResponseEntity<Token> signIn(@RequestBody Code code, HttpServletRequest request) {
-        SessionController.refusePlainText(callers.of(request), settings);
-        return uncached(new Token(audit.attempt("", callers.of(request), "code", () -> exchange(codes, code.code()))));
+        SessionController.requireEncryption(callers.resolve(request), settings);
+        return uncached(new Token(audit.runAudited("", callers.resolve(request), "code", () -> exchange(codes, code.code()))));
     }
 
     /**
      * Consumes a code, and returns the API token. Throws an HTTP error for an invalid code, or after too many failures.
      */
-    static String exchange(Codes codes, String code) {
+    static String exchange(SignInCodes codes, String code) {
         try {
             return codes.exchange(code)
                     .orElseThrow(() -> ProblemResponses.of(
                             HttpStatus.FORBIDDEN,
                             "this code is used, too old or wrong; 'aionctl web' prints an address with a new one"));
-        } catch (Codes.TooManyCodeAttemptsException e) {
+        } catch (SignInCodes.TooManyCodeAttemptsException e) {
             throw ProblemResponses.of(HttpStatus.TOO_MANY_REQUESTS, "too many wrong codes; try again in a minute");
         }
     }

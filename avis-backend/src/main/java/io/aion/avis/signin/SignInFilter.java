@@ -29,12 +29,12 @@ public final class SignInFilter extends OncePerRequestFilter {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignInFilter.class);
     /** The Actuator endpoints need no sign-in. They usually have a separate port, which has no sign-in either. */
-    private static final String ACTUATOR = "/actuator/";
+    private static final String ACTUATOR_PREFIX = "/actuator/";
 
     private final ApiGuard guard;
     private final ApiToken token;
-    private final Callers callers;
-    private final PageFiles page;
+    private final CallerResolver callers;
+    private final PageFiles pageFiles;
     private final Users users;
     private final Providers providers;
     private final SecurityChain security;
@@ -42,15 +42,15 @@ public final class SignInFilter extends OncePerRequestFilter {
     SignInFilter(
             ApiGuard guard,
             ApiToken token,
-            Callers callers,
-            PageFiles page,
+            CallerResolver callers,
+            PageFiles pageFiles,
             Users users,
             Providers providers,
             SecurityChain security) {
         this.guard = guard;
         this.token = token;
         this.callers = callers;
-        this.page = page;
+        this.pageFiles = pageFiles;
         this.users = users;
         this.providers = providers;
         this.security = security;
@@ -60,17 +60,17 @@ public final class SignInFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         // Let a request with an unknown host name pass, because ApiGuard rejects it with an explanation.
-        Caller caller = callers.of(request);
-        if (!guard.isAllowedHost(request) || !caller.elsewhere() || isOpen(request, caller)) {
+        Caller caller = callers.resolve(request);
+        if (!guard.isAllowedHost(request) || !caller.remote() || needsNoSession(request, caller)) {
             chain.doFilter(request, response);
             return;
         }
-        security.filter(request.getServletContext())
+        security.getOrCreateFilter(request.getServletContext())
                 .doFilter(
                         request,
                         response,
-                        (admitted, answer) ->
-                                proceed((HttpServletRequest) admitted, (HttpServletResponse) answer, chain));
+                        (admittedRequest, admittedResponse) ->
+                                proceed((HttpServletRequest) admittedRequest, (HttpServletResponse) admittedResponse, chain));
     }
 
     /**
@@ -85,17 +85,17 @@ public final class SignInFilter extends OncePerRequestFilter {
      *
      * <p>Requests to the session endpoint always pass through Spring Security.
      */
-    private boolean isOpen(HttpServletRequest request, Caller caller) {
+    private boolean needsNoSession(HttpServletRequest request, Caller caller) {
         String path = path(request);
         if (path.equals(SessionController.PATH)) {
             return false;
         }
         return guard.hasToken(request)
                 || guard.hasViewerToken(request)
-                || path.equals(SignInController.SIGN_IN)
+                || path.equals(SignInController.SIGN_IN_PATH)
                 || ApiGuard.isReading(request)
                         && !OpenPath.isAmbiguous(path)
-                        && (page.has(path) || path.startsWith(ACTUATOR))
+                        && (pageFiles.contains(path) || path.startsWith(ACTUATOR_PREFIX))
                 || isStaticKanban(path) && !caller.proxied()
                 || isLegacyOpen(request, path) && !providers.hasAny() && !users.everHadUsers();
     }
@@ -121,20 +121,20 @@ public final class SignInFilter extends OncePerRequestFilter {
     /** Continues a request that Spring Security has admitted, and ties its response to the lifetime of the session. */
     private void proceed(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        Optional<Session> session = SessionAuthentication.session();
+        Optional<Session> session = SessionAuthentication.currentSession();
         // Do not bind the session endpoint's response to the session, because a sign-out must still get its response.
         if (session.isEmpty() || path(request).equals(SessionController.PATH)) {
             chain.doFilter(request, response);
             return;
         }
-        boolean operator = session.get().person().role() == Role.OPERATOR;
-        if (operator && !ApiGuard.isReading(request)) {
+        boolean isOperator = session.get().person().role() == Role.OPERATOR;
+        if (isOperator && !ApiGuard.isReading(request)) {
             LOG.info("{}: {} {}", session.get().person(), request.getMethod(), request.getRequestURI());
         }
         chain.doFilter(
-                operator
+                isOperator
                         ? new OperatorRequest(
-                                request, token, session.get().person().name(), SignInAudit.address(callers.of(request)))
+                                request, token, session.get().person().name(), SignInAudit.displayAddress(callers.resolve(request)))
                         : request,
                 new SessionBoundResponse(request, response, session.get()));
     }

@@ -2,7 +2,7 @@ package io.aion.avis.signin;
 
 import static io.aion.spring.SettingRules.positive;
 
-import io.aion.avis.signin.access.Attempts;
+import io.aion.avis.signin.access.AttemptLimiter;
 import io.aion.avis.signin.access.RoleRules;
 import io.aion.avis.signin.access.Sessions;
 import java.time.Duration;
@@ -49,7 +49,7 @@ public record SignInProperties(
         @DefaultValue List<String> operators,
         @DefaultValue List<String> viewers) {
 
-    private static final Duration WINDOW = Duration.ofMinutes(15);
+    private static final Duration FAILURE_WINDOW = Duration.ofMinutes(15);
     /** The maximum number of addresses and users whose failed attempts are tracked. They take up to about 2 MB. */
     private static final int MAX_TRACKED = 10_000;
 
@@ -60,26 +60,26 @@ public record SignInProperties(
         positive("aion.avis-backend.sign-in.wrong-passwords", wrongPasswords);
         positive("aion.avis-backend.sign-in.idle", idle.toMillis());
         positive("aion.avis-backend.sign-in.sessions", sessions);
-        proxies.forEach(SignInProperties::check);
+        proxies.forEach(SignInProperties::validateProxy);
     }
 
-    Codes.Limits limits() {
-        return new Codes.Limits(codes, validFor, triesAMinute);
+    SignInCodes.CodeLimits codeLimits() {
+        return new SignInCodes.CodeLimits(codes, validFor, triesAMinute);
     }
 
-    Sessions.Limits sessionLimits() {
-        return new Sessions.Limits(sessions, idle);
+    Sessions.SessionLimits sessionLimits() {
+        return new Sessions.SessionLimits(sessions, idle);
     }
 
-    Attempts.Limits attemptLimits() {
-        return new Attempts.Limits(wrongPasswords, WINDOW, MAX_TRACKED);
+    AttemptLimiter.AttemptLimits attemptLimits() {
+        return new AttemptLimiter.AttemptLimits(wrongPasswords, FAILURE_WINDOW, MAX_TRACKED);
     }
 
-    RoleRules roles() {
+    RoleRules roleRules() {
         return new RoleRules(roleClaim, operators, viewers);
     }
 
-    private static void check(String proxy) {
+    private static void validateProxy(String proxy) {
         try {
             new IpAddressMatcher(proxy);
         } catch (IllegalArgumentException e) {

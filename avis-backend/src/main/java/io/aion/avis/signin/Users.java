@@ -23,7 +23,7 @@ public final class Users {
     private static final Logger LOG = LoggerFactory.getLogger(Users.class);
     private static final int MAX_USERS = 1_000;
 
-    private final AtomicFile file;
+    private final AtomicFile mainFile;
     /**
      * Users with the role screen are stored separately. Earlier releases reject a file with an unknown role, which
      * would lock operators out after a rollback.
@@ -32,7 +32,7 @@ public final class Users {
 
     /** Creates a store in the folder. The files are created with the first user. */
     public Users(Path folder) {
-        this.file = AtomicFile.secret(folder.resolve("users"));
+        this.mainFile = AtomicFile.secret(folder.resolve("users"));
         this.screenFile = AtomicFile.secret(folder.resolve("screen-users"));
     }
 
@@ -41,7 +41,7 @@ public final class Users {
         Map<String, User> byName = new TreeMap<>();
         // An earlier release does not see the screen file, so after a rollback it may have added the same name to the
         // main file. The main file wins.
-        Stream.concat(read(file).stream(), read(screenFile).stream())
+        Stream.concat(read(mainFile).stream(), read(screenFile).stream())
                 .forEach(user -> byName.putIfAbsent(user.name(), user));
         return List.copyOf(byName.values());
     }
@@ -52,7 +52,7 @@ public final class Users {
 
     private static List<User> read(AtomicFile file) {
         try {
-            return User.read(file.read());
+            return User.parse(file.read());
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} can't be read, so nobody can sign in with a password", file, e);
             throw ProblemException.unavailable(
@@ -62,12 +62,12 @@ public final class Users {
 
     /** Returns whether a user was ever created. Removing the last user must not reopen anonymous access. */
     boolean everHadUsers() {
-        return file.modified().isPresent();
+        return mainFile.modified().isPresent();
     }
 
     /** Adds a user, or replaces the user with the same name. */
     synchronized void put(User user) {
-        List<User> users = without(user.name());
+        List<User> users = allExcept(user.name());
         if (users.size() >= MAX_USERS) {
             throw ProblemException.conflict(
                     "there are " + MAX_USERS + " users, which is the most; remove one, or use OpenID Connect");
@@ -78,7 +78,7 @@ public final class Users {
 
     /** Removes a user, and returns whether that user existed. */
     synchronized boolean remove(String name) {
-        List<User> others = without(name);
+        List<User> others = allExcept(name);
         boolean existed = others.size() < all().size();
         if (existed) {
             write(others);
@@ -86,20 +86,20 @@ public final class Users {
         return existed;
     }
 
-    private List<User> without(String name) {
+    private List<User> allExcept(String name) {
         return new ArrayList<>(
                 all().stream().filter(user -> !user.name().equals(name)).toList());
     }
 
     private void write(List<User> users) {
-        write(file, users.stream().filter(user -> user.role() != Role.SCREEN));
+        write(mainFile, users.stream().filter(user -> user.role() != Role.SCREEN));
         write(screenFile, users.stream().filter(user -> user.role() == Role.SCREEN));
     }
 
     private static void write(AtomicFile file, Stream<User> users) {
         try {
             file.write(users.sorted(Comparator.comparing(User::name))
-                    .map(User::line)
+                    .map(User::toLine)
                     .collect(Collectors.joining()));
         } catch (IOException e) {
             LOG.warn("{} can't be written", file, e);

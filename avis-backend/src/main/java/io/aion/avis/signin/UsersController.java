@@ -24,13 +24,13 @@ public final class UsersController {
     private final Users users;
     private final Passwords passwords;
     private final Sessions sessions;
-    private final PageSignIn pages;
+    private final PageSignIn pageSignIn;
 
-    UsersController(Users users, Passwords passwords, Sessions sessions, PageSignIn pages) {
+    UsersController(Users users, Passwords passwords, Sessions sessions, PageSignIn pageSignIn) {
         this.users = users;
         this.passwords = passwords;
         this.sessions = sessions;
-        this.pages = pages;
+        this.pageSignIn = pageSignIn;
     }
 
     /** A user's name and role. */
@@ -65,14 +65,14 @@ public final class UsersController {
         String userName = User.name(name)
                 .orElseThrow(() -> ProblemException.badRequest(
                         "a name has up to 64 letters and figures, and may have . _ - and @ among them"));
-        Role role = Role.named(asked.role())
+        Role role = Role.fromName(asked.role())
                 .orElseThrow(() -> ProblemException.badRequest(
                         "the role must be screen, who only uses your pages, viewer, who reads, or"
                                 + " operator, who may change everything; it is '" + asked.role() + "'"));
         User user = new User(userName, role, passwords.hash(asked.password()));
         users.put(user);
         sessions.endSessionsOf(userName);
-        pages.endSessionsOf(userName);
+        pageSignIn.endSessionsOf(userName);
         return UserView.of(user);
     }
 
@@ -85,6 +85,6 @@ public final class UsersController {
             throw ProblemException.notFound("there is no user " + userName + "; 'aionctl web user list' shows all");
         }
         sessions.endSessionsOf(userName);
-        pages.endSessionsOf(userName);
+        pageSignIn.endSessionsOf(userName);
     }
 }

@@ -24,12 +24,12 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @Order(Ordered.LOWEST_PRECEDENCE - 20)
 final class PageOriginFilter extends OncePerRequestFilter {
 
-    private static final Pattern PORT = Pattern.compile(":([0-9]{1,5})$");
+    private static final Pattern TRAILING_PORT = Pattern.compile(":([0-9]{1,5})$");
 
-    private final Supplier<Set<Integer>> ports;
+    private final Supplier<Set<Integer>> pagePortsSupplier;
 
-    PageOriginFilter(Supplier<Set<Integer>> ports) {
-        this.ports = ports;
+    PageOriginFilter(Supplier<Set<Integer>> pagePortsSupplier) {
+        this.pagePortsSupplier = pagePortsSupplier;
     }
 
     @Override
@@ -51,12 +51,12 @@ final class PageOriginFilter extends OncePerRequestFilter {
      * because a page behind a reverse proxy can't be recognized by its port. With that header, every request from
      * another origin counts, as long as any page exists.
      */
-    private boolean isFromPage(String origin, @Nullable String site) {
-        Set<Integer> pagePorts = ports.get();
-        if (site != null) {
-            return !pagePorts.isEmpty() && (site.equals("same-site") || site.equals("cross-site"));
+    private boolean isFromPage(String origin, @Nullable String fetchSite) {
+        Set<Integer> pagePorts = pagePortsSupplier.get();
+        if (fetchSite != null) {
+            return !pagePorts.isEmpty() && (fetchSite.equals("same-site") || fetchSite.equals("cross-site"));
         }
-        Matcher port = PORT.matcher(origin);
+        Matcher port = TRAILING_PORT.matcher(origin);
         return port.find() && pagePorts.contains(Integer.valueOf(port.group(1)));
     }
 }

@@ -44,7 +44,7 @@ public final class PagesController {
 
     private final UserPages pages;
     private final SeriesStore series;
-    private final ErrorLineController errors;
+    private final ErrorLineController errorLines;
     private final Clock clock;
 
     /**
@@ -72,17 +72,17 @@ public final class PagesController {
      */
     record PageLink(String title, String scheme, String host, int port) {
 
-        static PageLink of(UserPage page, String node) {
+        static PageLink of(UserPage page, String nodeAddress) {
             // Only a page with a NodePort needs a host. An IPv6 address goes in brackets.
-            String host = page.nodePort() == 0 ? "" : node.contains(":") ? "[" + node + "]" : node;
+            String host = page.nodePort() == 0 ? "" : nodeAddress.contains(":") ? "[" + nodeAddress + "]" : nodeAddress;
             String title = page.title().isEmpty() ? page.name() : page.title();
             String scheme = page.certificate().isEmpty() ? "http" : "https";
             return new PageLink(title, scheme, host, host.isEmpty() ? page.port() : page.nodePort());
         }
     }
 
-    PagesController(UserPages pages, SeriesStore series, ErrorLineController errors, Clock clock) {
-        this.errors = errors;
+    PagesController(UserPages pages, SeriesStore series, ErrorLineController errorLines, Clock clock) {
+        this.errorLines = errorLines;
         this.clock = clock;
         this.pages = pages;
         this.series = series;
@@ -97,18 +97,18 @@ public final class PagesController {
     /** Returns the time zone, the machines and the pages of this device. */
     @GetMapping("/api/pages/plant")
     Plant plant() {
-        ServicesFile file = pages.file();
+        ServicesFile file = pages.servicesFile();
         Set<Machine> machines = new LinkedHashSet<>();
         for (Microservice connector : file.microservices().values()) {
             // A connector lists its machines either directly in its settings, or in a separate file.
-            Collection<?> names = connector
+            Collection<?> machineNames = connector
                                     .readyMade()
-                                    .map(one -> one.settings().get("machines"))
+                                    .map(readyMade -> readyMade.settings().get("machines"))
                                     .orElse("")
-                            instanceof Map<?, ?> inline
-                    ? inline.keySet()
+                            instanceof Map<?, ?> inlineMachines
+                    ? inlineMachines.keySet()
                     : LimitsReader.machines(pages.dependencies().servicesDir(), connector);
-            names.forEach(name -> machines.add(new Machine(connector.name(), Limits.MACHINE, name.toString())));
+            machineNames.forEach(name -> machines.add(new Machine(connector.name(), Limits.MACHINE, name.toString())));
         }
         pages.things()
                 .forEach((repeat, things) -> things.all()
@@ -134,9 +134,9 @@ public final class PagesController {
             @RequestParam(defaultValue = "0") String from,
             @RequestParam(defaultValue = "0") String to)
             throws InterruptedException {
-        ServicesFile file = pages.file();
+        ServicesFile file = pages.servicesFile();
         List<String> rules = file.microservices().values().stream()
-                .filter(one -> one.has(Trait.RAISES_ALARMS))
+                .filter(service -> service.has(Trait.RAISES_ALARMS))
                 .map(Microservice::name)
                 .toList();
         // The last argument allows access to every field, because this endpoint serves AION's own page.
@@ -150,22 +150,22 @@ public final class PagesController {
         Map<String, String> problems = new TreeMap<>();
         pages.states().forEach(page -> problems.put(page.name(), page.problem()));
         problems.values().removeIf(String::isEmpty);
-        return new HealthFacts.Avis(errors.counts(), problems);
+        return new HealthFacts.Avis(errorLines.counts(), problems);
     }
 
     /** Lists the tiles and rows whose values are overdue, longest silence first. */
     @GetMapping("/api/pages/silent")
     List<SilentThing> silent() {
-        List<SilentThing> silent = new ArrayList<>();
+        List<SilentThing> overdue = new ArrayList<>();
         pages.things().forEach((repeat, things) -> {
             for (Thing thing : things.all()) {
-                things.newest(thing)
+                things.latestValue(thing)
                         .filter(value -> value.isOverdue(clock.millis()))
-                        .ifPresent(value -> silent.add(
+                        .ifPresent(value -> overdue.add(
                                 new SilentThing(repeat.by(), thing.name(), Instant.ofEpochMilli(value.at()))));
             }
         });
-        return silent.stream()
+        return overdue.stream()
                 .distinct()
                 .sorted(Comparator.comparing(SilentThing::at))
                 .toList();

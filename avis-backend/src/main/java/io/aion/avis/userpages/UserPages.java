@@ -1,9 +1,9 @@
 package io.aion.avis.userpages;
 
-import io.aion.avis.logs.lines.Level;
-import io.aion.avis.logs.lines.LineCopies;
+import io.aion.avis.logs.lines.LineLevel;
+import io.aion.avis.logs.lines.LineCopyHolder;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.series.SeriesStore;
 import io.aion.avis.userpages.followed.ShownKanban;
 import io.aion.avis.userpages.pipeline.PageDependencies;
@@ -43,20 +43,20 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Runs a web server for each user-defined page in {@code services.yml}. A thread reloads the file once a second, and
  * starts or stops servers to match it. Pages cache kanban (pipeline messages). This class therefore implements
- * {@link LineCopies}, so that a request to erase data also clears that cache.
+ * {@link LineCopyHolder}, so that a request to erase data also clears that cache.
  */
-public final class UserPages implements SmartLifecycle, LineCopies {
+public final class UserPages implements SmartLifecycle, LineCopyHolder {
 
     private static final Logger LOG = LoggerFactory.getLogger(UserPages.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final PageDependencies dependencies;
-    private final ServicesView view;
+    private final ServicesView servicesView;
     private final SecretFiles secrets;
     private final Map<String, PageServer> servers = new HashMap<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
-    private final Semaphore stopping = new Semaphore(0);
+    private final Semaphore stopSignal = new Semaphore(0);
     private final SeriesStore series;
     private volatile @Nullable PipelineAccess pipeline;
     private volatile @Nullable Thread thread;
@@ -71,19 +71,19 @@ public final class UserPages implements SmartLifecycle, LineCopies {
     UserPages(PageDependencies dependencies, SeriesStore series) {
         this.series = series;
         this.dependencies = dependencies;
-        view = new ServicesView(dependencies.home().servicesFile());
+        servicesView = new ServicesView(dependencies.home().servicesFile());
         secrets = new SecretFiles(dependencies.home().root().resolve("secrets"));
     }
 
     /** Describes the pages that can't be served, or returns an empty string. */
     public String problem() {
         return problems.entrySet().stream()
-                .map(one -> describe(one.getKey(), one.getValue()))
+                .map(entry -> describe(entry.getKey(), entry.getValue()))
                 .collect(Collectors.joining("; "));
     }
 
-    ServicesFile file() {
-        return view.current();
+    ServicesFile servicesFile() {
+        return servicesView.current();
     }
 
     PageDependencies dependencies() {
@@ -91,16 +91,16 @@ public final class UserPages implements SmartLifecycle, LineCopies {
     }
 
     List<State> states() {
-        return view.current().pages().values().stream()
+        return servicesView.current().pages().values().stream()
                 .map(page -> new State(page.name(), page.port(), problems.getOrDefault(page.name(), "")))
                 .toList();
     }
 
     /** Erases cached kanban, by testing each as if its JSON were a log line of its microservice. */
     @Override
-    public void erase(Predicate<LogLine> erased) {
-        eraseCached(kanban -> erased.test(
-                new LogLine(kanban.service(), 0, Output.ANY, Level.NONE, kanban.finished(), kanban.json())));
+    public void erase(Predicate<LogLine> shouldErase) {
+        eraseCached(kanban -> shouldErase.test(
+                new LogLine(kanban.service(), 0, StandardStream.ANY, LineLevel.NONE, kanban.finished(), kanban.json())));
     }
 
     /**
@@ -108,14 +108,14 @@ public final class UserPages implements SmartLifecycle, LineCopies {
      * kanban derive from that person's data; only the kanban log can.
      */
     @Override
-    public void erasePerson(Predicate<Instant> earlier) {
-        eraseCached(kanban -> earlier.test(Instant.ofEpochMilli(kanban.finished())));
+    public void erasePerson(Predicate<Instant> isBeforeRequest) {
+        eraseCached(kanban -> isBeforeRequest.test(Instant.ofEpochMilli(kanban.finished())));
     }
 
-    private void eraseCached(Predicate<ShownKanban> erased) {
-        PipelineAccess shared = pipeline;
-        if (shared != null) {
-            shared.followed().erase(erased);
+    private void eraseCached(Predicate<ShownKanban> shouldErase) {
+        PipelineAccess access = pipeline;
+        if (access != null) {
+            access.followed().erase(shouldErase);
             return;
         }
         try {
@@ -131,18 +131,18 @@ public final class UserPages implements SmartLifecycle, LineCopies {
      * values.
      */
     Map<ShowItem.Repeat, ShownThings> things() {
-        PipelineAccess shared = pipeline;
-        return shared == null
+        PipelineAccess access = pipeline;
+        return access == null
                 ? Map.of()
-                : view.current().pages().values().stream()
+                : servicesView.current().pages().values().stream()
                         .flatMap(page -> page.repeats().stream())
                         .distinct()
                         .collect(Collectors.toMap(
-                                repeat -> repeat, repeat -> new ShownThings(repeat, shared, List.of())));
+                                repeat -> repeat, repeat -> new ShownThings(repeat, access, List.of())));
     }
 
     Set<Integer> ports() {
-        return view.current().pages().values().stream().map(UserPage::port).collect(Collectors.toSet());
+        return servicesView.current().pages().values().stream().map(UserPage::port).collect(Collectors.toSet());
     }
 
     @Override
@@ -157,10 +157,10 @@ public final class UserPages implements SmartLifecycle, LineCopies {
 
     @Override
     public void stop() {
-        Thread running = thread;
+        Thread pollThread = thread;
         thread = null;
-        stopping.release();
-        if (running != null && !Threads.join(running, STOP_TIMEOUT)) {
+        stopSignal.release();
+        if (pollThread != null && !Threads.join(pollThread, STOP_TIMEOUT)) {
             LOG.warn("the servers of the pages did not end within {}", STOP_TIMEOUT);
         }
     }
@@ -168,9 +168,9 @@ public final class UserPages implements SmartLifecycle, LineCopies {
     private void run() {
         try {
             do {
-                view.reload();
-                serve(view.current().pages());
-            } while (!stopping.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+                servicesView.reload();
+                serve(servicesView.current().pages());
+            } while (!stopSignal.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             LOG.debug("interrupted; the pages end");
         } finally {
@@ -182,41 +182,41 @@ public final class UserPages implements SmartLifecycle, LineCopies {
      * Starts and stops servers to match the configured pages. The shared {@link PipelineAccess} is open only while
      * there are pages.
      */
-    private void serve(Map<String, UserPage> wanted) {
+    private void serve(Map<String, UserPage> configuredPages) {
         // Stop all outdated servers first, because two pages may swap their ports.
         for (PageServer server : List.copyOf(servers.values())) {
-            if (!server.page().equals(wanted.get(server.page().name()))) {
+            if (!server.page().equals(configuredPages.get(server.page().name()))) {
                 stopServer(server);
             }
         }
-        problems.keySet().retainAll(wanted.keySet());
-        PipelineAccess open = pipeline;
-        if (!wanted.isEmpty()) {
-            PipelineAccess shared = open == null ? PipelineAccess.of(dependencies, view::current, series) : open;
-            pipeline = shared;
-            shared.feed().tick();
-            wanted.values().forEach(page -> serve(page, shared));
-        } else if (open != null) {
-            open.close();
+        problems.keySet().retainAll(configuredPages.keySet());
+        PipelineAccess existing = pipeline;
+        if (!configuredPages.isEmpty()) {
+            PipelineAccess access = existing == null ? PipelineAccess.of(dependencies, servicesView::current, series) : existing;
+            pipeline = access;
+            access.feed().tick();
+            configuredPages.values().forEach(page -> serve(page, access));
+        } else if (existing != null) {
+            existing.close();
             pipeline = null;
-            series.keepOnly(Set.of());
+            series.recordOnly(Set.of());
         }
     }
 
     /** Starts a page's server, or restarts it if its certificate has changed. Logs a problem only when it changes. */
-    private void serve(UserPage page, PipelineAccess shared) {
+    private void serve(UserPage page, PipelineAccess access) {
         try {
             String pem = page.certificate().isEmpty() ? "" : secrets.read(page.certificate());
-            PageServer running = servers.get(page.name());
-            if (running == null || !running.uses(pem)) {
+            PageServer currentServer = servers.get(page.name());
+            if (currentServer == null || !currentServer.usesPem(pem)) {
                 // Parse the certificate before stopping the old server, so that a half-written file does not take the
                 // page down.
                 Optional<SslBundle> tls =
-                        page.certificate().isEmpty() ? Optional.empty() : Optional.of(PageServer.tls(page, pem));
-                if (running != null) {
-                    stopServer(running);
+                        page.certificate().isEmpty() ? Optional.empty() : Optional.of(PageServer.parseSslBundle(page, pem));
+                if (currentServer != null) {
+                    stopServer(currentServer);
                 }
-                PageServer server = new PageServer(page, pem, tls, new PageServlet(page, dependencies, shared));
+                PageServer server = new PageServer(page, pem, tls, new PageServlet(page, dependencies, access));
                 servers.put(page.name(), server);
                 LOG.info("the page {} is at {}", page.name(), server.address());
             }
@@ -236,7 +236,7 @@ public final class UserPages implements SmartLifecycle, LineCopies {
      */
     private void checkFiles(UserPage page) throws IOException {
         if (page.folder().isEmpty()) {
-            if (!dependencies.built().has(PageServlet.SCREEN)) {
+            if (!dependencies.frontendFiles().contains(PageServlet.SCREEN_HTML)) {
                 throw new IOException(
                         "this AION was built without its web page, which has the screens; install Node.js and npm, and build again");
             }

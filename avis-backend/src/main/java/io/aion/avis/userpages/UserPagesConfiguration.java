@@ -37,10 +37,10 @@ public class UserPagesConfiguration {
             Clock clock) {
         AionHome home = new AionHome(properties.home());
         // The pages' folders are next to services.yml, like the microservices' programs.
-        String folder = environment.getProperty("aion.service-broker.services-dir", "");
+        String servicesDir = environment.getProperty("aion.service-broker.services-dir", "");
         return new PageDependencies(
                 home,
-                folder.isEmpty() ? home.config() : Path.of(folder),
+                servicesDir.isEmpty() ? home.config() : Path.of(servicesDir),
                 properties.api().allowedHosts(),
                 token,
                 rabbitMq,
@@ -54,7 +54,7 @@ public class UserPagesConfiguration {
 
     @Bean
     SeriesStore pageSeries(PageDependencies surroundings) {
-        return new SeriesStore(surroundings.folder().resolve("curves"), surroundings.clock());
+        return new SeriesStore(surroundings.stateFolder().resolve("curves"), surroundings.clock());
     }
 
     @Bean

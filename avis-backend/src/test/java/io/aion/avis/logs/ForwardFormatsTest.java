@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
@@ -168,7 +168,7 @@ class ForwardFormatsTest {
             }
         }
         assertThat(of("shop")).extracting(LogLine::text).containsExactly(error, plain);
-        assertThat(of("shop").getFirst().level()).isEqualTo(Level.ERROR);
+        assertThat(of("shop").getFirst().level()).isEqualTo(LineLevel.ERROR);
     }
 
     @Test

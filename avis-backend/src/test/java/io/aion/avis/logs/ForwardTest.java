@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import java.io.ByteArrayOutputStream;
@@ -125,7 +125,7 @@ class ForwardTest {
         assertThat(of("modes"))
                 .extracting(LogLine::text)
                 .containsExactly("one", "two {\"user\":\"<b>\"}", "packed 1", "packed 2", "packed 1", "packed 2");
-        assertThat(of("modes").get(2).at()).isEqualTo(SECOND * 1_000 + 123);
+        assertThat(of("modes").get(2).timestamp()).isEqualTo(SECOND * 1_000 + 123);
     }
 
     @Test
@@ -148,7 +148,7 @@ class ForwardTest {
             assertThat(sender.acknowledged()).isEqualTo("a");
         }
         assertThat(of("camera"))
-                .containsExactly(new LogLine("camera", 0, Output.ERR, Level.WARNING, SECOND * 1_000, "WARN dark"));
+                .containsExactly(new LogLine("camera", 0, StandardStream.ERR, LineLevel.WARNING, SECOND * 1_000, "WARN dark"));
     }
 
     /** Good, bad, good. */
@@ -196,7 +196,7 @@ class ForwardTest {
                 .startsWith("before")
                 .endsWith("after")
                 .hasSize(5);
-        assertThat(of("bad").get(1).at())
+        assertThat(of("bad").get(1).timestamp())
                 .isEqualTo(Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli());
         assertThat(of("bad").get(3).text()).endsWith(" more characters)").hasSizeLessThan(40_000);
     }
@@ -221,7 +221,7 @@ class ForwardTest {
             assertThat(own.index.serviceCount()).isEqualTo(1_001);
             assertThat(own.stored())
                     .contains(new LogLine(
-                            "others", 0, Output.ANY, Level.NONE, SECOND * 1_000, "tag-" + (count - 1) + ": x"));
+                            "others", 0, StandardStream.ANY, LineLevel.NONE, SECOND * 1_000, "tag-" + (count - 1) + ": x"));
         }
     }
 

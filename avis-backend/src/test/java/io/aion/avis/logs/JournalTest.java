@@ -3,11 +3,11 @@ package io.aion.avis.logs;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.journal.Journal;
+import io.aion.avis.logs.journal.JournalImporter;
 import io.aion.avis.logs.journal.JournalSettings;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class JournalTest {
                         + "END\nesac\necho 'No journal files were found.'\n");
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory())) {
             try (Logs logs = new Logs(database, "journal");
-                    Journal journal = journal(logs, program)) {
+                    JournalImporter journal = journal(logs, program)) {
                 journal.start();
                 await().until(() -> Files.exists(said)
                         && Files.readAllLines(said).size() > 1
@@ -49,13 +49,13 @@ class JournalTest {
                 assertThat(journal.problem()).endsWith("No journal files were found.");
                 assertThat(logs.stored())
                         .containsExactly(
-                                line(Level.ERROR, 1_769_853_600_123L, "kernel: Out of memory"),
-                                line(Level.INFO, 1_769_853_602_000L, "\u001b[1m€"));
+                                line(LineLevel.ERROR, 1_769_853_600_123L, "kernel: Out of memory"),
+                                line(LineLevel.INFO, 1_769_853_602_000L, "\u001b[1m€"));
                 // Closing waits only a moment for the write.
                 logs.writer.flush().get(30, TimeUnit.SECONDS);
             }
             try (Logs logs = new Logs(database, "journal");
-                    Journal journal = journal(logs, program)) {
+                    JournalImporter journal = journal(logs, program)) {
                 journal.start();
                 await().until(() -> Files.readAllLines(said).size() > 2);
             }
@@ -65,15 +65,15 @@ class JournalTest {
         assertThat(calls.subList(1, calls.size())).allMatch(call -> call.endsWith("--no-tail --after-cursor=s=3"));
     }
 
-    private static Journal journal(Logs logs, Path program) {
-        return new Journal(
+    private static JournalImporter journal(Logs logs, Path program) {
+        return new JournalImporter(
                 new JournalSettings(List.of("sh", program.toString(), "--quiet")),
                 logs.writer,
                 logs.index,
                 Clock.systemUTC());
     }
 
-    private static LogLine line(Level level, long at, String text) {
-        return new LogLine("journal", 0, Output.ANY, level, at, text);
+    private static LogLine line(LineLevel level, long at, String text) {
+        return new LogLine("journal", 0, StandardStream.ANY, level, at, text);
     }
 }

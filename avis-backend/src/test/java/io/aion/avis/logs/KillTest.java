@@ -99,7 +99,7 @@ class KillTest {
         Set<String> lines = new HashSet<>();
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.in(folder));
                 Logs logs = new Logs(database, "logs")) {
-            logs.writer.loaded().join();
+            logs.writer.indexLoaded().join();
             logs.index
                     .find(block -> true)
                     .forEach(block ->

@@ -2,9 +2,9 @@ package io.aion.avis.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.store.LineErasure;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class LineErasureTest {
 
     private static LogLine line(String service, long at, String text) {
-        return new LogLine(service, 1, Output.ANY, Level.NONE, at, text);
+        return new LogLine(service, 1, StandardStream.ANY, LineLevel.NONE, at, text);
     }
 
     private static List<String> texts(Logs logs) {
@@ -59,10 +59,10 @@ class LineErasureTest {
                 logs.writer.flush().get(30, TimeUnit.SECONDS);
             }
             try (Logs again = new Logs(url, Clock.systemUTC())) {
-                again.writer.loaded().get(30, TimeUnit.SECONDS);
+                again.writer.indexLoaded().get(30, TimeUnit.SECONDS);
                 assertThat(texts(again))
                         .hasSize(502)
-                        .contains("door " + LineErasure.ERASED, "door open", "door more 0", "door more 499")
+                        .contains("door " + LineErasure.PLACEHOLDER, "door open", "door more 0", "door more 499")
                         .noneMatch(text -> text.contains("4711"))
                         .as("a block without other lines goes")
                         .noneMatch(text -> text.startsWith("camera"));

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
-import io.aion.avis.logs.queue.LogQueue;
+import io.aion.avis.logs.lines.StandardStream;
+import io.aion.avis.logs.queue.LogQueueConsumer;
 import io.aion.avis.logs.queue.QueueSettings;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
@@ -35,7 +35,7 @@ class LogQueueTest {
     void messagesAreStoredAndABrokenOneIsNamed(TestVirtualHost host) throws Exception {
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory());
                 Logs logs = new Logs(database, "queue");
-                LogQueue queue = new LogQueue(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
+                LogQueueConsumer queue = new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             queue.start();
@@ -52,8 +52,8 @@ class LogQueueTest {
                     .isEqualTo(new LogLine(
                             "face-001",
                             0,
-                            Output.ERR,
-                            Level.ERROR,
+                            StandardStream.ERR,
+                            LineLevel.ERROR,
                             SENT.toEpochMilli() + 1_000,
                             "{\"level\": \"ERROR\", \"message\": \"no face\"}"));
             assertThat(logs.stored().subList(1, 3))
@@ -62,8 +62,8 @@ class LogQueueTest {
                     .isEqualTo(new LogLine(
                             QUEUE,
                             0,
-                            Output.ANY,
-                            Level.NONE,
+                            StandardStream.ANY,
+                            LineLevel.NONE,
                             SENT.toEpochMilli(),
                             "updated {\"guest\":4,\"score\":0.5,\"tags\":[true,null]}"));
             await().until(() -> host.countMessages(QUEUE) == 0);
@@ -80,7 +80,7 @@ class LogQueueTest {
     void piecesOfALineBecomeOneLine(TestVirtualHost host) throws Exception {
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory());
                 Logs logs = new Logs(database, "pieces");
-                LogQueue queue = new LogQueue(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
+                LogQueueConsumer queue = new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             channel.queueDeclare(QUEUE, true, false, false, null);
@@ -100,7 +100,7 @@ class LogQueueTest {
     void everyDateIsOneThatCanBeRead(TestVirtualHost host) throws Exception {
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory());
                 Logs logs = new Logs(database, "dates");
-                LogQueue queue = new LogQueue(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
+                LogQueueConsumer queue = new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             queue.start();
@@ -111,7 +111,7 @@ class LogQueueTest {
             publish(channel, Date.from(SENT), "{\"time\": \"+999999999-12-31T00:00:00Z\", \"message\": \"never\"}");
             await().until(() -> logs.stored().size() == 3);
             assertThat(logs.stored())
-                    .extracting(LogLine::at)
+                    .extracting(LogLine::timestamp)
                     .satisfiesExactly(
                             at -> assertThat(at).isEqualTo(SENT.toEpochMilli()),
                             at -> assertThat(at).isBetween(begin, System.currentTimeMillis()),

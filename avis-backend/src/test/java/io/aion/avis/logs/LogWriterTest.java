@@ -3,10 +3,10 @@ package io.aion.avis.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.avis.logs.lines.BlockIndex;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
-import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.lines.StandardStream;
+import io.aion.avis.logs.lines.LogRetention;
 import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.spring.mongo.StoreDatabase;
@@ -31,13 +31,13 @@ class LogWriterTest {
                 LogWriter writer = new LogWriter(
                         store,
                         new BlockIndex(),
-                        new Retention(Duration.ofDays(1).toMillis(), 1 << 20),
+                        new LogRetention(Duration.ofDays(1).toMillis(), 1 << 20),
                         clock,
                         _ -> {})) {
             writer.start();
-            writer.loaded().get();
+            writer.indexLoaded().get();
             Semaphore runs = new Semaphore(0);
-            LogLine line = new LogLine("reader", 1, Output.ANY, Level.INFO, clock.millis(), "ready");
+            LogLine line = new LogLine("reader", 1, StandardStream.ANY, LineLevel.INFO, clock.millis(), "ready");
 
             // The lock delays the write, so that the writer's own thread adds the task at the end of it.
             synchronized (writer) {

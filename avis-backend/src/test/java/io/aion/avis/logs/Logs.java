@@ -2,7 +2,7 @@ package io.aion.avis.logs;
 
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.lines.LogRetention;
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.logs.store.LogWriter;
@@ -32,7 +32,7 @@ final class Logs implements AutoCloseable {
 
     Logs(String url, Clock clock) {
         store = new LogStore(StoreDatabase.connect(url, Duration.ofSeconds(10)));
-        writer = new LogWriter(store, index, new Retention(Duration.ofDays(1).toMillis(), 100 << 20), clock, this::add);
+        writer = new LogWriter(store, index, new LogRetention(Duration.ofDays(1).toMillis(), 100 << 20), clock, this::add);
         writer.start();
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.output.OutputFeed;
 import io.aion.store.EmbeddedStore;
@@ -48,9 +48,9 @@ class OutputFeedTest {
                 await().until(() -> asked.size() >= 2 && logs.stored().size() >= 2);
                 assertThat(feed.problem()).isEmpty();
                 assertThat(logs.stored().subList(0, 2))
-                        .extracting(LogLine::service, LogLine::number, LogLine::level, LogLine::text)
+                        .extracting(LogLine::service, LogLine::instanceNumber, LogLine::level, LogLine::text)
                         .containsExactly(
-                                tuple("camera", 2, Level.NONE, "one"), tuple("camera", 2, Level.ERROR, "ERROR two"));
+                                tuple("camera", 2, LineLevel.NONE, "one"), tuple("camera", 2, LineLevel.ERROR, "ERROR two"));
                 // Closing waits only a moment for the write.
                 logs.writer.flush().get(30, TimeUnit.SECONDS);
             }

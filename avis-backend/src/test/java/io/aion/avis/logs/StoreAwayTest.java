@@ -3,9 +3,9 @@ package io.aion.avis.logs;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.FreePorts;
@@ -41,7 +41,7 @@ class StoreAwayTest {
                 assertThat(logs.writer.problem()).isEmpty();
                 List<String> texts = new ArrayList<>();
                 try (Logs other = new Logs(second, "away")) {
-                    other.writer.loaded().get(30, TimeUnit.SECONDS);
+                    other.writer.indexLoaded().get(30, TimeUnit.SECONDS);
                     other.index
                             .find(block -> true)
                             .forEach(block -> other.store.read(
@@ -53,6 +53,6 @@ class StoreAwayTest {
     }
 
     private static List<LogLine> lines(int number) {
-        return List.of(new LogLine("camera", 0, Output.ANY, Level.NONE, 0, "line " + number));
+        return List.of(new LogLine("camera", 0, StandardStream.ANY, LineLevel.NONE, 0, "line " + number));
     }
 }

@@ -2,9 +2,9 @@ package io.aion.avis.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class WrongClockTest {
     private static List<String> services(EmbeddedStore store, Clock clock, String service) throws Exception {
         try (Logs logs = new Logs(store, "clock", clock)) {
             logs.writer
-                    .write(List.of(new LogLine(service, 0, Output.ANY, Level.NONE, 0, "a line")))
+                    .write(List.of(new LogLine(service, 0, StandardStream.ANY, LineLevel.NONE, 0, "a line")))
                     .get(30, TimeUnit.SECONDS);
             return logs.index.find(block -> true).stream()
                     .map(block -> block.service())

@@ -153,7 +153,7 @@ class PickNotifierTest {
     }
 
     private void look() {
-        if (handOn.isDue()) {
+        if (handOn.hasDueNotifications()) {
             handOn.sendDue();
         }
     }
@@ -178,7 +178,7 @@ class PickNotifierTest {
         untilAllIsTold();
         int tries = asked.size();
         handOn.sendDue();
-        assertThat(handOn.isDue()).isFalse();
+        assertThat(handOn.hasDueNotifications()).isFalse();
         assertThat(asked).hasSize(tries);
         assertThat(asked("/api/services/alarm/1/kanban")).hasSize(1);
     }
@@ -233,7 +233,7 @@ class PickNotifierTest {
         untilAllIsTold();
         int tries = asked.size();
         handOn.sendDue();
-        assertThat(handOn.isDue()).isFalse();
+        assertThat(handOn.hasDueNotifications()).isFalse();
         assertThat(asked).hasSize(tries);
         assertThat(asked("/well")).hasSize(1);
         assertThat(asked("/refused")).hasSize(1);
@@ -248,6 +248,6 @@ class PickNotifierTest {
     }
 
     private List<Picks.PendingNotification> due() {
-        return scene.picker.query(picks -> picks.due(new PickView.Period(0, Long.MAX_VALUE / 1_000_000, 0)));
+        return scene.picker.query(picks -> picks.pendingNotifications(new PickView.Period(0, Long.MAX_VALUE / 1_000_000, 0)));
     }
 }

@@ -94,8 +94,8 @@ class PickSchedulerTest {
         return new PickScheduler(
                 scene.picker,
                 new PickRules(new AionHome(home), scene.picker),
-                new ExitWatch(_ -> Optional.of(address()), scene.picker, JsonMapper.shared()),
-                new TroublePicks(new TroubleReader(() -> Optional.of(address())), scene.picker, Clock.systemUTC()),
+                new CrashPoller(_ -> Optional.of(address()), scene.picker, JsonMapper.shared()),
+                new TroublePoller(new TroubleReader(() -> Optional.of(address())), scene.picker, Clock.systemUTC()),
                 handOn);
     }
 
@@ -179,12 +179,12 @@ class PickSchedulerTest {
             // A line that comes while the picker catches up may be counted twice.
             scene.say("frame read");
             scene.picker.start();
-            await().until(() -> scene.picker.microserviceLines() == 1);
+            await().until(() -> scene.picker.microserviceLineCount() == 1);
             rounds.runRound(0);
             for (int round = 1; round < 4; round++) {
                 int lines = 1 + round;
                 scene.say("frame read");
-                await().until(() -> scene.picker.microserviceLines() == lines);
+                await().until(() -> scene.picker.microserviceLineCount() == lines);
                 rounds.runRound(round);
                 assertThat(times("/api/services")).isEqualTo(1 + round);
             }

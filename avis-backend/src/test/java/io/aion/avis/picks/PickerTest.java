@@ -3,9 +3,9 @@ package io.aion.avis.picks;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.avis.picks.rules.RuleTimeBudget;
 import io.aion.avis.picks.state.PickLimits;
@@ -169,8 +169,8 @@ class PickerTest {
         }
 
         private static StoredLine line(long place, String text, boolean error) {
-            Level level = error ? Level.ERROR : Level.NONE;
-            return new StoredLine(place, 1, new LogLine("s" + place % 10, 1, Output.ANY, level, place, text));
+            LineLevel level = error ? LineLevel.ERROR : LineLevel.NONE;
+            return new StoredLine(place, 1, new LogLine("s" + place % 10, 1, StandardStream.ANY, level, place, text));
         }
 
         private static String different(Random random) {

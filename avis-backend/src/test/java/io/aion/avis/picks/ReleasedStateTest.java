@@ -3,7 +3,7 @@ package io.aion.avis.picks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.avis.logs.lines.BlockIndex;
-import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.lines.LogRetention;
 import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.picks.state.StoredService;
@@ -50,7 +50,7 @@ class ReleasedStateTest {
     void aCurveIsAsItWas() {
         FieldPath bar = new FieldPath("gauge", "bar");
         SeriesStore series = new SeriesStore(taken.resolve("state/home/avis/pages/curves"), then);
-        series.keepOnly(Set.of(bar));
+        series.recordOnly(Set.of(bar));
 
         assertThat(series.curve(bar, "3600000").points()).isNotEmpty().isEqualTo(curve.points());
     }
@@ -61,9 +61,9 @@ class ReleasedStateTest {
         try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.in(taken.resolve("state/store")));
                 LogStore logs = new LogStore(StoreDatabase.connect(server.url() + "/aion", Duration.ofSeconds(30)));
                 LogWriter writer = new LogWriter(
-                        logs, index, new Retention(Duration.ofDays(1).toMillis(), 1 << 20), then, _ -> {})) {
+                        logs, index, new LogRetention(Duration.ofDays(1).toMillis(), 1 << 20), then, _ -> {})) {
             writer.start();
-            writer.loaded().get(60, TimeUnit.SECONDS);
+            writer.indexLoaded().get(60, TimeUnit.SECONDS);
             List<String> texts = new ArrayList<>();
             index.find(_ -> true)
                     .forEach(block ->

@@ -1,10 +1,10 @@
 package io.aion.avis.picks;
 
 import io.aion.avis.logs.lines.BlockIndex;
-import io.aion.avis.logs.lines.Levels;
+import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
-import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.lines.StandardStream;
+import io.aion.avis.logs.lines.LogRetention;
 import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.picks.state.PickLimits;
@@ -35,7 +35,7 @@ final class Scene implements AutoCloseable {
     Scene(EmbeddedStore server, String database, Duration timeout) {
         Clock clock = Clock.systemUTC();
         store = new LogStore(StoreDatabase.connect(server.url() + "/" + database, timeout));
-        writer = new LogWriter(store, index, new Retention(Duration.ofDays(1).toMillis(), 100 << 20), clock, feed);
+        writer = new LogWriter(store, index, new LogRetention(Duration.ofDays(1).toMillis(), 100 << 20), clock, feed);
         picker = new Picker(feed, writer, index, store, new PickLimits(1_000, 0, false), clock);
         writer.start();
     }
@@ -47,7 +47,7 @@ final class Scene implements AutoCloseable {
 
     void say(String... texts) throws Exception {
         List<LogLine> lines = Arrays.stream(texts)
-                .map(text -> new LogLine("reader", 1, Output.ANY, Levels.of(text), System.currentTimeMillis(), text))
+                .map(text -> new LogLine("reader", 1, StandardStream.ANY, LevelDetector.detect(text), System.currentTimeMillis(), text))
                 .toList();
         writer.write(lines).get(30, TimeUnit.SECONDS);
     }

@@ -58,7 +58,7 @@ class SeriesStoreTest {
 
     private SeriesStore open() {
         SeriesStore store = new SeriesStore(folder, Clock.fixed(Instant.ofEpochMilli(NOW), ZoneOffset.UTC));
-        store.keepOnly(Set.of(BAR));
+        store.recordOnly(Set.of(BAR));
         return store;
     }
 

@@ -32,33 +32,33 @@ class SessionFileTest {
 
     @Test
     void aSessionOutlastsARestartOnItsOwnPageAndForSomeDays() {
-        Session again = started("hall", 3).use(opened.id()).orElseThrow();
+        Session again = started("hall", 3).findAndTouch(opened.id()).orElseThrow();
         assertThat(again.person()).isEqualTo(WALL);
-        assertThat(again.csrf()).isEqualTo(opened.session().csrf());
-        assertThat(started("office", 3).use(opened.id())).isEmpty();
-        assertThat(started("hall", 14).use(opened.id())).isEmpty();
-        assertThat(started("hall", 12).use(opened.id())).isPresent();
+        assertThat(again.csrfToken()).isEqualTo(opened.session().csrfToken());
+        assertThat(started("office", 3).findAndTouch(opened.id())).isEmpty();
+        assertThat(started("hall", 14).findAndTouch(opened.id())).isEmpty();
+        assertThat(started("hall", 12).findAndTouch(opened.id())).isPresent();
         assertThat(folder.resolve("sessions")).content().doesNotContain(opened.id());
     }
 
     @Test
     void aNewPasswordEndsIt() {
         new Users(folder).put(new User("wall", Role.VIEWER, "{a}two"));
-        assertThat(started("hall", 0).use(opened.id())).isEmpty();
+        assertThat(started("hall", 0).findAndTouch(opened.id())).isEmpty();
     }
 
     @Test
     void aSignOutEndsIt() {
         Sessions sessions = started("hall", 0);
-        sessions.end(sessions.use(opened.id()).orElseThrow());
-        assertThat(sessions.use(opened.id())).isEmpty();
-        assertThat(started("hall", 0).use(opened.id())).isEmpty();
+        sessions.end(sessions.findAndTouch(opened.id()).orElseThrow());
+        assertThat(sessions.findAndTouch(opened.id())).isEmpty();
+        assertThat(started("hall", 0).findAndTouch(opened.id())).isEmpty();
     }
 
     private Sessions started(String page, int daysLater) {
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofDays(daysLater));
         return new Sessions(
-                new Sessions.Limits(3, Duration.ofHours(8)),
+                new Sessions.SessionLimits(3, Duration.ofHours(8)),
                 clock::instant,
                 () -> UUID.randomUUID().toString(),
                 new SessionFile(folder, new Users(folder), clock).storeFor(page, _ -> true));

@@ -117,19 +117,19 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     }
 
     @Override
-    public Start start() {
+    public Start startPoint() {
         return tracked.position()
                 .<Start>map(position -> new Start.After(position, new Start.Oldest()))
                 .orElse(new Start.Now());
     }
 
     @Override
-    public void recreated() {
+    public void onRecreated() {
         tracked.markMissed();
     }
 
     @Override
-    public void opened(long missed) {
+    public void onOpened(long missed) {
         idlePolls = 0;
         if (missed > 0 || tracked.position().isEmpty()) {
             tracked.markMissed();
@@ -192,7 +192,7 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     }
 
     @Override
-    public void idle() {
+    public void onIdle() {
         idlePolls = Math.min(IDLE_POLLS, idlePolls + 1);
         if (idlePolls == IDLE_POLLS || isCaughtUp()) {
             caughtUpAt = QueuedKanbanState.now();
@@ -200,7 +200,7 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     }
 
     @Override
-    public void interrupted() {
+    public void onFailure() {
         caughtUpAt = Long.MIN_VALUE;
         end = new End(Long.MAX_VALUE, 0);
     }

@@ -33,14 +33,14 @@ class KanbanLogWatchTest {
                 clock)) {
             for (int i = 0; i < 20; i++) {
                 watch.handle(List.of(UNDATED));
-                watch.idle();
+                watch.onIdle();
                 watch.handle(List.of(UNDATED));
             }
             assertThat(watch.isCaughtUp()).as("much comes, with gaps").isFalse();
             for (int second = 0; second < 3; second++) {
                 watch.handle(List.of(UNDATED));
                 for (int look = 0; look < 4; look++) {
-                    watch.idle();
+                    watch.onIdle();
                 }
             }
             assertThat(watch.isCaughtUp()).as("one comes each second").isTrue();

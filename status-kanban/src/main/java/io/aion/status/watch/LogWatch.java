@@ -73,7 +73,7 @@ public final class LogWatch implements AutoCloseable {
         private @Nullable Position last;
 
         @Override
-        public Start start() {
+        public Start startPoint() {
             Start fallback = new Start.Since(clock.instant().minus(lookBack));
             return last == null ? fallback : new Start.After(last, fallback);
         }

@@ -26,11 +26,11 @@ public final class ForwardServer implements AutoCloseable {
     private final ForwardSettings settings;
     private final LogWriter writer;
     private final Clock clock;
-    private final Set<Socket> senders = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
     /** The argument {@code true} makes the runner log a warning when listening fails. */
     private final LogSourceRunner runner = new LogSourceRunner(
             "no logs of other senders are taken", true, Thread.ofVirtual().name("forward"), this::listen);
-    private volatile @Nullable ServerSocket server;
+    private volatile @Nullable ServerSocket serverSocket;
 
     public ForwardServer(ForwardSettings settings, LogWriter writer, Clock clock) {
         this.settings = settings;
@@ -45,8 +45,8 @@ public final class ForwardServer implements AutoCloseable {
 
     /** Returns the bound port, or 0 if the server is not listening. */
     public int port() {
-        ServerSocket open = server;
-        return open == null ? 0 : open.getLocalPort();
+        ServerSocket socket = serverSocket;
+        return socket == null ? 0 : socket.getLocalPort();
     }
 
     /** Returns the reason why the port is not open, or an empty string. */
@@ -56,39 +56,39 @@ public final class ForwardServer implements AutoCloseable {
 
     private void listen() throws IOException {
         try (ServerSocket socket =
-                settings.tls().orElseGet(ServerSocketFactory::getDefault).createServerSocket()) {
+                settings.tlsSocketFactory().orElseGet(ServerSocketFactory::getDefault).createServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getByName(settings.address()), settings.port()));
-            server = socket;
+            serverSocket = socket;
             runner.markHealthy();
             LOG.info("logs are taken on {}:{}", settings.address(), port());
-            accept(socket);
+            acceptConnections(socket);
         } catch (IOException e) {
             throw new IOException(
                     "can't listen on " + settings.address() + ":" + settings.port() + " (" + e.getMessage()
                             + "); free it, or set aion.avis-backend.forward.port",
                     e);
         } finally {
-            server = null;
+            serverSocket = null;
         }
     }
 
-    private void accept(ServerSocket socket) throws IOException {
+    private void acceptConnections(ServerSocket socket) throws IOException {
         while (!runner.isClosed()) {
-            Socket sender = socket.accept();
-            if (senders.size() >= settings.maxConnections()) {
+            Socket connection = socket.accept();
+            if (connections.size() >= settings.maxConnections()) {
                 LOG.warn(
                         "{} can't send logs: there are {} senders, as many as aion.avis-backend.forward.max-connections allows",
-                        sender.getRemoteSocketAddress(),
+                        connection.getRemoteSocketAddress(),
                         settings.maxConnections());
-                sender.close();
+                connection.close();
                 continue;
             }
-            senders.add(sender);
+            connections.add(connection);
             Thread.ofVirtual().name("forward-sender").start(() -> {
                 try {
-                    new ForwardSession(sender, settings, writer, clock).run();
+                    new ForwardSession(connection, settings, writer, clock).run();
                 } finally {
-                    senders.remove(sender);
+                    connections.remove(connection);
                 }
             });
         }
@@ -97,8 +97,8 @@ public final class ForwardServer implements AutoCloseable {
     @Override
     public void close() {
         runner.close();
-        close(server);
-        senders.forEach(ForwardServer::close);
+        close(serverSocket);
+        connections.forEach(ForwardServer::close);
     }
 
     private static void close(@Nullable AutoCloseable resource) {

@@ -30,12 +30,12 @@ final class ForwardSession {
     /** The approximate size in bytes at which a batch of lines is passed to the writer. */
     private static final int BATCH_BYTES = 256 << 10;
     /** A short timeout is enough, because a real sender responds immediately. */
-    private static final int HANDSHAKE_MILLIS = 10_000;
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 10_000;
     /**
      * Sends four probes, 15 s apart, after an idle minute. They detect a sender that has lost power, and so never
      * closes its connection.
      */
-    private static final Map<SocketOption<Integer>, Integer> KEEPALIVE = Map.of(
+    private static final Map<SocketOption<Integer>, Integer> KEEPALIVE_OPTIONS = Map.of(
             ExtendedSocketOptions.TCP_KEEPIDLE, 60,
             ExtendedSocketOptions.TCP_KEEPINTERVAL, 15,
             ExtendedSocketOptions.TCP_KEEPCOUNT, 4);
@@ -46,7 +46,7 @@ final class ForwardSession {
     private final Clock clock;
     private List<LogLine> batch = new ArrayList<>();
     private int batchBytes;
-    private final LineJoiner joiner = new LineJoiner(this::collect);
+    private final LineJoiner joiner = new LineJoiner(this::addToBatch);
 
     ForwardSession(Socket socket, ForwardSettings settings, LogWriter writer, Clock clock) {
         this.socket = socket;
@@ -60,22 +60,22 @@ final class ForwardSession {
         String sender = String.valueOf(socket.getRemoteSocketAddress());
         try (socket;
                 SenderStream stream =
-                        new SenderStream(socket.getInputStream(), settings.tls().isEmpty(), this::flush);
+                        new SenderStream(socket.getInputStream(), settings.tlsSocketFactory().isEmpty(), this::flushBatch);
                 MessageUnpacker in = MessagePack.newDefaultUnpacker(stream)) {
             socket.setTcpNoDelay(true);
             enableKeepAlive();
             OutputStream out = socket.getOutputStream();
             if (!settings.sharedKey().isEmpty()) {
-                socket.setSoTimeout(HANDSHAKE_MILLIS);
-                String refusal = new Handshake(settings).authenticate(in, out);
-                if (!refusal.isEmpty()) {
-                    LOG.warn("no logs are taken from {}: {}", sender, refusal);
+                socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
+                String rejectionReason = new ForwardHandshake(settings).authenticate(in, out);
+                if (!rejectionReason.isEmpty()) {
+                    LOG.warn("no logs are taken from {}: {}", sender, rejectionReason);
                     return;
                 }
                 socket.setSoTimeout(0);
             }
-            try (Acknowledgements acknowledgements = new Acknowledgements(out)) {
-                readMessages(in, stream, acknowledgements, sender);
+            try (ChunkAcknowledger acknowledger = new ChunkAcknowledger(out)) {
+                readMessages(in, stream, acknowledger, sender);
             }
         } catch (MessageInsufficientBufferException e) {
             LOG.debug("{} went within a message", sender, e);
@@ -91,53 +91,53 @@ final class ForwardSession {
 
     private void enableKeepAlive() throws IOException {
         socket.setKeepAlive(true);
-        for (Map.Entry<SocketOption<Integer>, Integer> option : KEEPALIVE.entrySet()) {
+        for (Map.Entry<SocketOption<Integer>, Integer> option : KEEPALIVE_OPTIONS.entrySet()) {
             if (socket.supportedOptions().contains(option.getKey())) {
                 socket.setOption(option.getKey(), option.getValue());
             }
         }
     }
 
-    private void readMessages(MessageUnpacker in, SenderStream stream, Acknowledgements acknowledgements, String sender)
+    private void readMessages(MessageUnpacker in, SenderStream stream, ChunkAcknowledger acknowledger, String sender)
             throws IOException, InterruptedException {
         MessageReader messages = new MessageReader(in, clock, this::onRecord);
-        boolean warned = false;
+        boolean hasWarned = false;
         try {
             while (in.hasNext()) {
                 MessageReader.MessageResult result = messages.read();
-                if (!result.fault().isEmpty() && !warned) {
+                if (!result.error().isEmpty() && !hasWarned) {
                     LOG.warn(
                             "{} sends logs that can't be read; AION does not acknowledge them: {}",
                             sender,
-                            result.fault());
-                    warned = true;
+                            result.error());
+                    hasWarned = true;
                 }
                 // A chunk id requests an acknowledgement, which is sent once the lines are stored.
-                if (!result.chunk().isEmpty() && result.fault().isEmpty()) {
-                    flush();
-                    acknowledgements.add(result.chunk(), writer.flush());
+                if (!result.chunkId().isEmpty() && result.error().isEmpty()) {
+                    flushBatch();
+                    acknowledger.add(result.chunkId(), writer.flush());
                 }
-                stream.messageEnded();
+                stream.markEndOfMessage();
             }
         } finally {
             joiner.flush();
-            flush();
+            flushBatch();
         }
     }
 
-    private void collect(LogLine line) {
+    private void addToBatch(LogLine line) {
         batch.add(line);
-        batchBytes += line.weight();
+        batchBytes += line.estimatedBytes();
     }
 
-    private void onRecord(SentRecord record) throws IOException {
+    private void onRecord(ReceivedRecord record) throws IOException {
         joiner.add(record);
         if (batchBytes >= BATCH_BYTES) {
-            flush();
+            flushBatch();
         }
     }
 
-    private void flush() throws InterruptedIOException {
+    private void flushBatch() throws InterruptedIOException {
         if (!batch.isEmpty()) {
             try {
                 writer.add(batch, null);

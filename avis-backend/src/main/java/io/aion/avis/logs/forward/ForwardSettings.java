@@ -11,19 +11,19 @@ import javax.net.ServerSocketFactory;
  * @param port the port, or 0 for any free port
  * @param maxConnections the maximum number of concurrent senders
  * @param sharedKey the key that senders must know, or empty to disable authentication
- * @param users the permitted users; if there are any, a sender must log in as well as know the shared key
- * @param tls the factory for TLS sockets, or empty for plain text
+ * @param passwordsByUser the permitted users; if there are any, a sender must log in as well as know the shared key
+ * @param tlsSocketFactory the factory for TLS sockets, or empty for plain text
  */
 public record ForwardSettings(
         String address,
         int port,
         int maxConnections,
         String sharedKey,
-        Map<String, String> users,
-        Optional<ServerSocketFactory> tls) {
+        Map<String, String> passwordsByUser,
+        Optional<ServerSocketFactory> tlsSocketFactory) {
 
     public ForwardSettings {
-        users = Map.copyOf(users);
+        passwordsByUser = Map.copyOf(passwordsByUser);
     }
 
     /** Omits the key and the passwords. */

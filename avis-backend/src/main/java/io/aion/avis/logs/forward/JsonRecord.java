@@ -38,28 +38,28 @@ public final class JsonRecord {
     /**
      * Interprets the record's fields.
      *
-     * @param service the service name to use if the record has none
-     * @param at the timestamp to use if the record has none, in epoch milliseconds
+     * @param defaultService the service name to use if the record has none
+     * @param defaultTimestamp the timestamp to use if the record has none, in epoch milliseconds
      */
-    public SentRecord read(String service, long at) {
+    public ReceivedRecord toReceivedRecord(String defaultService, long defaultTimestamp) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (MessagePacker packer = MessagePack.newDefaultPacker(packed)) {
             pack(record, packer);
             packer.flush();
             try (MessageUnpacker in = MessagePack.newDefaultUnpacker(packed.toByteArray())) {
-                return new RecordReader(in).read(service, date(at));
+                return new RecordReader(in).read(defaultService, findTimestamp(defaultTimestamp));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("in memory nothing fails", e);
         }
     }
 
-    private long date(long fallback) {
+    private long findTimestamp(long fallback) {
         for (String name : TIME_FIELDS) {
             JsonNode value = record.path(name);
-            OptionalLong date = value.isValueNode() ? RecordDates.millis(value.asString("")) : OptionalLong.empty();
-            if (date.isPresent()) {
-                return date.getAsLong();
+            OptionalLong timestamp = value.isValueNode() ? RecordTimestamps.parseMillis(value.asString("")) : OptionalLong.empty();
+            if (timestamp.isPresent()) {
+                return timestamp.getAsLong();
             }
         }
         return fallback;

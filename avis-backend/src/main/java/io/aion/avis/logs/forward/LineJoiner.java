@@ -16,38 +16,38 @@ public final class LineJoiner {
      * Each container can have two incomplete lines: one on stdout and one on stderr. Beyond this limit, the oldest
      * incomplete line is emitted as it is.
      */
-    private static final int MAX_LINES = 8;
+    private static final int MAX_INCOMPLETE_LINES = 8;
     /** Limits a line to 1 MiB of pieces, because a progress bar may never end its line. */
-    private static final int MAX_PIECES = 64;
+    private static final int MAX_PIECES_PER_LINE = 64;
     /** The number of bytes to keep per line. UTF-8 needs at most three for each Java char. */
-    private static final int MAX_BYTES = 3 * LogLine.MAX_CHARS;
+    private static final int MAX_LINE_BYTES = 3 * LogLine.MAX_CHARS;
 
     private final Consumer<LogLine> out;
-    private final SequencedMap<String, Pieces> unfinished = new LinkedHashMap<>();
+    private final SequencedMap<String, IncompleteLine> incompleteLines = new LinkedHashMap<>();
 
-    private static final class Pieces {
-        private final SentRecord first;
+    private static final class IncompleteLine {
+        private final ReceivedRecord firstPiece;
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private int count;
+        private int pieceCount;
         private long droppedCharacters;
 
-        Pieces(SentRecord first) {
-            this.first = first;
+        IncompleteLine(ReceivedRecord firstPiece) {
+            this.firstPiece = firstPiece;
         }
 
         void add(byte[] piece) {
-            count++;
-            int kept = Math.min(piece.length, MAX_BYTES - bytes.size());
-            bytes.write(piece, 0, kept);
-            for (int i = kept; i < piece.length; i++) {
+            pieceCount++;
+            int keptBytes = Math.min(piece.length, MAX_LINE_BYTES - bytes.size());
+            bytes.write(piece, 0, keptBytes);
+            for (int i = keptBytes; i < piece.length; i++) {
                 // UTF-8 continuation bytes have the form 10xxxxxx, and do not count as characters.
                 boolean continuesCharacter = (piece[i] & 0xC0) == 0x80;
                 droppedCharacters += continuesCharacter ? 0 : 1;
             }
         }
 
-        LogLine line() {
-            return first.line(bytes.toByteArray(), droppedCharacters);
+        LogLine toLogLine() {
+            return firstPiece.toLogLine(bytes.toByteArray(), droppedCharacters);
         }
     }
 
@@ -57,28 +57,28 @@ public final class LineJoiner {
     }
 
     /** Adds a record, and emits its line if that is now complete. */
-    public void add(SentRecord record) {
-        if (record.last() && !unfinished.containsKey(record.lineId())) {
-            out.accept(record.line());
+    public void add(ReceivedRecord record) {
+        if (record.isLastPiece() && !incompleteLines.containsKey(record.lineId())) {
+            out.accept(record.toLogLine());
             return;
         }
-        Pieces pieces = unfinished.computeIfAbsent(record.lineId(), _ -> new Pieces(record));
-        pieces.add(record.message());
-        if (record.last() || pieces.count == MAX_PIECES) {
-            unfinished.remove(record.lineId());
-            out.accept(pieces.line());
-        } else if (unfinished.size() > MAX_LINES) {
-            out.accept(unfinished.pollFirstEntry().getValue().line());
+        IncompleteLine line = incompleteLines.computeIfAbsent(record.lineId(), _ -> new IncompleteLine(record));
+        line.add(record.message());
+        if (record.isLastPiece() || line.pieceCount == MAX_PIECES_PER_LINE) {
+            incompleteLines.remove(record.lineId());
+            out.accept(line.toLogLine());
+        } else if (incompleteLines.size() > MAX_INCOMPLETE_LINES) {
+            out.accept(incompleteLines.pollFirstEntry().getValue().toLogLine());
         }
     }
 
-    public boolean isWaiting() {
-        return !unfinished.isEmpty();
+    public boolean hasIncompleteLines() {
+        return !incompleteLines.isEmpty();
     }
 
     /** Emits all incomplete lines as they are. */
     public void flush() {
-        unfinished.values().forEach(pieces -> out.accept(pieces.line()));
-        unfinished.clear();
+        incompleteLines.values().forEach(line -> out.accept(line.toLogLine()));
+        incompleteLines.clear();
     }
 }

@@ -19,17 +19,17 @@ import org.msgpack.value.ValueType;
 final class MessageReader {
 
     /** The end of the year 9999. Later timestamps are capped, so that they can be displayed. */
-    private static final long MAX_MILLIS = 253_402_300_799_999L;
+    private static final long MAX_TIMESTAMP_MILLIS = 253_402_300_799_999L;
 
-    private static final int EVENT_TIME = 0;
+    private static final int EVENT_TIME_EXTENSION_TYPE = 0;
     private static final int EVENT_TIME_BYTES = 8;
     // The first byte of each compression format's magic number.
-    private static final int GZIP = 0x1F;
-    private static final int ZSTD = 0x28;
+    private static final int GZIP_FIRST_BYTE = 0x1F;
+    private static final int ZSTD_FIRST_BYTE = 0x28;
 
     /** Receives the decoded records. */
     interface RecordSink {
-        void accept(SentRecord record) throws IOException;
+        void accept(ReceivedRecord record) throws IOException;
     }
 
     private final MessageUnpacker in;
@@ -37,7 +37,7 @@ final class MessageReader {
     private final RecordSink out;
 
     /** The error in the current message, or an empty string. */
-    private String fault = "";
+    private String error = "";
 
     MessageReader(MessageUnpacker in, Clock clock, RecordSink out) {
         this.in = in;
@@ -48,10 +48,10 @@ final class MessageReader {
     /**
      * The result of reading a message.
      *
-     * @param chunk the id to acknowledge once all lines are stored, or empty if the sender wants no acknowledgement
-     * @param fault the reason why part of the message was unreadable, or empty
+     * @param chunkId the id to acknowledge once all lines are stored, or empty if the sender wants no acknowledgement
+     * @param error the reason why part of the message was unreadable, or empty
      */
-    record MessageResult(String chunk, String fault) {}
+    record MessageResult(String chunkId, String error) {}
 
     /**
      * Reads the next message.
@@ -69,46 +69,46 @@ final class MessageReader {
             in.skipValue(size);
             return new MessageResult("", "a message has " + size + " parts; it needs a tag and entries");
         }
-        String tag = new PackedTextReader(in).text();
+        String tag = new PackedTextReader(in).readText();
         int partsRead = 2;
-        fault = "";
+        error = "";
         // A message is [tag, entries, options] or [tag, time, record, options]. The options may be absent.
         switch (in.getNextFormat().getValueType()) {
             case ARRAY -> readEntries(tag, in, in.unpackArrayHeader());
             case BINARY -> readPacked(tag, in.unpackBinaryHeader());
             case STRING -> readPacked(tag, in.unpackRawStringHeader());
             default -> {
-                long at = readTime(in);
+                long timestamp = readTime(in);
                 if (size > partsRead) {
-                    out.accept(new RecordReader(in).read(tag, at));
+                    out.accept(new RecordReader(in).read(tag, timestamp));
                     partsRead++;
                 }
             }
         }
-        String chunk = "";
+        String chunkId = "";
         if (size > partsRead && in.getNextFormat().getValueType() == ValueType.MAP) {
-            chunk = readChunkId();
+            chunkId = readChunkId();
             partsRead++;
         }
         in.skipValue(size - partsRead);
-        return new MessageResult(chunk, fault);
+        return new MessageResult(chunkId, error);
     }
 
-    private void readEntries(String tag, MessageUnpacker from, int count) throws IOException {
-        RecordReader records = new RecordReader(from);
+    private void readEntries(String tag, MessageUnpacker unpacker, int count) throws IOException {
+        RecordReader recordReader = new RecordReader(unpacker);
         for (int i = 0; i < count; i++) {
-            readEntry(tag, from, records);
+            readEntry(tag, unpacker, recordReader);
         }
     }
 
-    private void readEntry(String tag, MessageUnpacker from, RecordReader records) throws IOException {
-        int size = from.unpackArrayHeader();
+    private void readEntry(String tag, MessageUnpacker unpacker, RecordReader recordReader) throws IOException {
+        int size = unpacker.unpackArrayHeader();
         if (size >= 2) {
-            out.accept(records.read(tag, readTime(from)));
+            out.accept(recordReader.read(tag, readTime(unpacker)));
         } else {
-            fault = "an entry has " + size + " parts; it needs a time and a record";
+            error = "an entry has " + size + " parts; it needs a time and a record";
         }
-        from.skipValue(size >= 2 ? size - 2 : size);
+        unpacker.skipValue(size >= 2 ? size - 2 : size);
     }
 
     /**
@@ -119,14 +119,14 @@ final class MessageReader {
         PayloadStream payload = new PayloadStream(in, length);
         int count = 0;
         try (MessageUnpacker entries = MessagePack.newDefaultUnpacker(decompress(payload))) {
-            RecordReader records = new RecordReader(entries);
+            RecordReader recordReader = new RecordReader(entries);
             for (; entries.hasNext(); count++) {
-                readEntry(tag, entries, records);
+                readEntry(tag, entries, recordReader);
             }
         } catch (MessagePackException | java.util.zip.ZipException | java.io.EOFException e) {
-            fault = "after " + count + " entries of a chunk the rest can't be read: " + e.getMessage();
+            error = "after " + count + " entries of a chunk the rest can't be read: " + e.getMessage();
         }
-        payload.skipRest();
+        payload.skipRemaining();
     }
 
     /**
@@ -136,48 +136,48 @@ final class MessageReader {
     private static InputStream decompress(PayloadStream payload) throws IOException {
         BufferedInputStream in = new BufferedInputStream(payload);
         in.mark(1);
-        int first = in.read();
+        int firstByte = in.read();
         in.reset();
-        return switch (first) {
-            case GZIP -> new GZIPInputStream(in);
-            case ZSTD -> ZstdChunk.open(in);
+        return switch (firstByte) {
+            case GZIP_FIRST_BYTE -> new GZIPInputStream(in);
+            case ZSTD_FIRST_BYTE -> ZstdChunkStream.open(in);
             default -> in;
         };
     }
 
     /** Reads the options, and returns the id to acknowledge, or an empty string. */
     private String readChunkId() throws IOException {
-        String chunk = "";
+        String chunkId = "";
         int size = in.unpackMapHeader();
-        PackedTextReader texts = new PackedTextReader(in);
+        PackedTextReader textReader = new PackedTextReader(in);
         for (int i = 0; i < size; i++) {
-            if (texts.text().equals("chunk")) {
-                chunk = texts.text();
+            if (textReader.readText().equals("chunk")) {
+                chunkId = textReader.readText();
             } else {
                 in.skipValue();
             }
         }
-        return chunk;
+        return chunkId;
     }
 
     /** Reads a timestamp as epoch milliseconds. Uses the current time if it is missing. */
-    private long readTime(MessageUnpacker from) throws IOException {
+    private long readTime(MessageUnpacker unpacker) throws IOException {
         long millis;
-        switch (from.getNextFormat().getValueType()) {
+        switch (unpacker.getNextFormat().getValueType()) {
             case INTEGER -> {
-                double seconds = from.unpackBigInteger().doubleValue();
-                millis = (long) Math.min(seconds * 1_000, MAX_MILLIS);
+                double seconds = unpacker.unpackBigInteger().doubleValue();
+                millis = (long) Math.min(seconds * 1_000, MAX_TIMESTAMP_MILLIS);
             }
-            case FLOAT -> millis = (long) Math.min(from.unpackDouble() * 1_000, MAX_MILLIS);
-            case EXTENSION -> millis = eventTime(from);
+            case FLOAT -> millis = (long) Math.min(unpacker.unpackDouble() * 1_000, MAX_TIMESTAMP_MILLIS);
+            case EXTENSION -> millis = readEventTime(unpacker);
             case ARRAY -> {
                 // Fluent Bit may send an array of the timestamp and metadata.
-                int size = from.unpackArrayHeader();
-                millis = size == 0 ? 0 : readTime(from);
-                from.skipValue(Math.max(0, size - 1));
+                int size = unpacker.unpackArrayHeader();
+                millis = size == 0 ? 0 : readTime(unpacker);
+                unpacker.skipValue(Math.max(0, size - 1));
             }
             default -> {
-                from.skipValue();
+                unpacker.skipValue();
                 millis = 0;
             }
         }
@@ -188,12 +188,12 @@ final class MessageReader {
      * Reads Fluentd's EventTime (32-bit seconds and nanoseconds) as epoch milliseconds. Returns 0 for another extension
      * type.
      */
-    private static long eventTime(MessageUnpacker from) throws IOException {
-        ExtensionTypeHeader header = from.unpackExtensionTypeHeader();
-        PayloadStream payload = new PayloadStream(from, header.getLength());
+    private static long readEventTime(MessageUnpacker unpacker) throws IOException {
+        ExtensionTypeHeader header = unpacker.unpackExtensionTypeHeader();
+        PayloadStream payload = new PayloadStream(unpacker, header.getLength());
         ByteBuffer bytes = ByteBuffer.wrap(payload.readNBytes(EVENT_TIME_BYTES));
-        payload.skipRest();
-        return header.getType() == EVENT_TIME && bytes.remaining() == EVENT_TIME_BYTES
+        payload.skipRemaining();
+        return header.getType() == EVENT_TIME_EXTENSION_TYPE && bytes.remaining() == EVENT_TIME_BYTES
                 ? Integer.toUnsignedLong(bytes.getInt()) * 1_000 + Integer.toUnsignedLong(bytes.getInt()) / 1_000_000
                 : 0;
     }

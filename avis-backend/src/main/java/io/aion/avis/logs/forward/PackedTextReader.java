@@ -21,34 +21,34 @@ final class PackedTextReader {
     }
 
     /** Reads the next value: a string as it is, and any other type as JSON. */
-    String text() throws IOException {
+    String readText() throws IOException {
         ValueType type = in.getNextFormat().getValueType();
         if (type == ValueType.STRING || type == ValueType.BINARY) {
-            return string(type);
+            return readString(type);
         }
         StringBuilder out = new StringBuilder();
         appendJson(out, 0);
         return out.toString();
     }
 
-    /** Like {@link #text()}, but returns the undecoded UTF-8 bytes. */
-    byte[] bytes() throws IOException {
+    /** Like {@link #readText()}, but returns the undecoded UTF-8 bytes. */
+    byte[] readBytes() throws IOException {
         ValueType type = in.getNextFormat().getValueType();
         return type == ValueType.STRING || type == ValueType.BINARY
-                ? raw(type)
-                : text().getBytes(StandardCharsets.UTF_8);
+                ? readRaw(type)
+                : readText().getBytes(StandardCharsets.UTF_8);
     }
 
-    private String string(ValueType type) throws IOException {
-        return new String(raw(type), StandardCharsets.UTF_8);
+    private String readString(ValueType type) throws IOException {
+        return new String(readRaw(type), StandardCharsets.UTF_8);
     }
 
-    private byte[] raw(ValueType type) throws IOException {
+    private byte[] readRaw(ValueType type) throws IOException {
         int length = type == ValueType.STRING ? in.unpackRawStringHeader() : in.unpackBinaryHeader();
         // A character takes at most four bytes.
         PayloadStream payload = new PayloadStream(in, length);
         byte[] bytes = payload.readNBytes(Math.min(length, 4 * LogLine.MAX_CHARS));
-        payload.skipRest();
+        payload.skipRemaining();
         return bytes;
     }
 
@@ -61,7 +61,7 @@ final class PackedTextReader {
             return;
         }
         switch (type) {
-            case STRING, BINARY -> appendQuoted(string(type), out);
+            case STRING, BINARY -> appendQuoted(readString(type), out);
             case ARRAY -> {
                 int size = in.unpackArrayHeader();
                 out.append('[');
@@ -84,7 +84,7 @@ final class PackedTextReader {
                         continue;
                     }
                     out.append(i == 0 ? "" : ",");
-                    appendQuoted(text(), out);
+                    appendQuoted(readText(), out);
                     out.append(':');
                     appendJson(out, depth + 1);
                 }

@@ -19,19 +19,19 @@ final class PayloadStream extends InputStream {
 
     @Override
     public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+        byte[] singleByte = new byte[1];
+        return read(singleByte, 0, 1) < 0 ? -1 : singleByte[0] & 0xFF;
     }
 
     @Override
-    public int read(byte[] bytes, int from, int length) throws IOException {
+    public int read(byte[] bytes, int offset, int length) throws IOException {
         if (remaining == 0) {
             return length == 0 ? 0 : -1;
         }
-        int read = Math.min(remaining, length);
-        in.readPayload(bytes, from, read);
-        remaining -= read;
-        return read;
+        int count = Math.min(remaining, length);
+        in.readPayload(bytes, offset, count);
+        remaining -= count;
+        return count;
     }
 
     @Override
@@ -40,7 +40,7 @@ final class PayloadStream extends InputStream {
     }
 
     /** Skips the remaining bytes, so that the next value can be read. */
-    void skipRest() throws IOException {
+    void skipRemaining() throws IOException {
         byte[] buffer = new byte[Math.min(remaining, BUFFER_BYTES)];
         while (remaining > 0) {
             read(buffer, 0, buffer.length);

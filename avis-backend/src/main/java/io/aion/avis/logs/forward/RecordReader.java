@@ -1,9 +1,9 @@
 package io.aion.avis.logs.forward;
 
-import io.aion.avis.logs.lines.Level;
-import io.aion.avis.logs.lines.Levels;
+import io.aion.avis.logs.lines.LineLevel;
+import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.VisibleText;
 import java.io.IOException;
 import java.util.Set;
@@ -11,7 +11,7 @@ import org.msgpack.core.MessageUnpacker;
 import org.msgpack.value.ValueType;
 
 /**
- * Converts MessagePack records to {@link SentRecord}s. The text comes from a field such as {@code log} or
+ * Converts MessagePack records to {@link ReceivedRecord}s. The text comes from a field such as {@code log} or
  * {@code message}. Other fields are appended as JSON, except for routine container and journal metadata.
  */
 final class RecordReader {
@@ -26,58 +26,58 @@ final class RecordReader {
      * pieces, and CRI gives these pieces no id. The pieces are consecutive, so their container and stream identify the
      * line.
      */
-    private static final String CRI = "cri";
+    private static final String CRI_PARTIAL_ID = "cri";
 
     private final MessageUnpacker in;
-    private final PackedTextReader texts;
+    private final PackedTextReader textReader;
 
     private String service = "";
     private byte[] message = NO_MESSAGE;
     private String partialId = "";
-    private boolean lastPiece;
-    private Output output = Output.ANY;
-    private Level level = Level.NONE;
+    private boolean isLastPiece;
+    private StandardStream stream = StandardStream.ANY;
+    private LineLevel level = LineLevel.NONE;
     private final StringBuilder extraFields = new StringBuilder();
 
     RecordReader(MessageUnpacker in) {
         this.in = in;
-        this.texts = new PackedTextReader(in);
+        this.textReader = new PackedTextReader(in);
     }
 
     /** Reads the next value as a record. A value that is not a map becomes the record's text. */
-    SentRecord read(String tag, long at) throws IOException {
+    ReceivedRecord read(String tag, long timestamp) throws IOException {
         service = tag;
         message = NO_MESSAGE;
         partialId = "";
-        lastPiece = true;
-        output = Output.ANY;
-        level = Level.NONE;
+        isLastPiece = true;
+        stream = StandardStream.ANY;
+        level = LineLevel.NONE;
         extraFields.setLength(0);
         if (in.getNextFormat().getValueType() == ValueType.MAP) {
             int size = in.unpackMapHeader();
             for (int i = 0; i < size; i++) {
-                readField(texts.text());
+                readField(textReader.readText());
             }
         } else {
-            message = texts.bytes();
+            message = textReader.readBytes();
         }
-        String lineId = partialId.equals(CRI) ? tag + " " + service + " " + output : partialId;
-        return new SentRecord(
-                service, output, level, at, message, extraFields.toString(), lineId, lastPiece || lineId.isEmpty());
+        String lineId = partialId.equals(CRI_PARTIAL_ID) ? tag + " " + service + " " + stream : partialId;
+        return new ReceivedRecord(
+                service, stream, level, timestamp, message, extraFields.toString(), lineId, isLastPiece || lineId.isEmpty());
     }
 
     private void readField(String name) throws IOException {
         switch (name) {
             case "log", "message", "msg", "MESSAGE" -> readMessage(name);
-            case "container_name", "SYSLOG_IDENTIFIER" -> setService(texts.text());
-            case "source", "stream" -> readOutput(name);
-            case "PRIORITY" -> level = ofPriority(texts.text());
-            case "partial_id" -> partialId = texts.text();
-            case "partial_last" -> lastPiece = !texts.text().equals("false");
+            case "container_name", "SYSLOG_IDENTIFIER" -> setService(textReader.readText());
+            case "source", "stream" -> readStream(name);
+            case "PRIORITY" -> level = levelOfPriority(textReader.readText());
+            case "partial_id" -> partialId = textReader.readText();
+            case "partial_last" -> isLastPiece = !textReader.readText().equals("false");
             case "logtag" -> {
-                partialId = CRI;
+                partialId = CRI_PARTIAL_ID;
                 // In the CRI log format of Kubernetes, "P" marks a partial line.
-                lastPiece = !texts.text().equals("P");
+                isLastPiece = !textReader.readText().equals("P");
             }
             case "kubernetes" -> readKubernetes();
             default -> {
@@ -94,7 +94,7 @@ final class RecordReader {
 
     private void readMessage(String name) throws IOException {
         if (message.length == 0) {
-            message = texts.bytes();
+            message = textReader.readBytes();
         } else {
             appendExtra(name);
         }
@@ -102,35 +102,35 @@ final class RecordReader {
 
     /** Sets the service name, without the leading slash that container engines add. */
     private void setService(String name) {
-        String plain = name.startsWith("/") ? name.substring(1) : name;
-        service = plain.isEmpty() ? service : plain;
+        String stripped = name.startsWith("/") ? name.substring(1) : name;
+        service = stripped.isEmpty() ? service : stripped;
     }
 
-    private void readOutput(String name) throws IOException {
-        String value = texts.text();
+    private void readStream(String name) throws IOException {
+        String value = textReader.readText();
         switch (value) {
-            case "stdout" -> output = Output.OUT;
-            case "stderr" -> output = Output.ERR;
+            case "stdout" -> stream = StandardStream.OUT;
+            case "stderr" -> stream = StandardStream.ERR;
             default -> appendExtra(name, value);
         }
     }
 
     private void readLevel(String name) throws IOException {
-        String value = texts.text();
-        level = Levels.ofWord(VisibleText.withoutColours(value));
-        if (level == Level.NONE) {
+        String value = textReader.readText();
+        level = LevelDetector.parse(VisibleText.withoutColours(value));
+        if (level == LineLevel.NONE) {
             appendExtra(name, value);
         }
     }
 
     /** Maps a syslog or journal priority to a level. */
-    private static Level ofPriority(String value) {
+    private static LineLevel levelOfPriority(String value) {
         return switch (value) {
-            case "0", "1", "2", "3" -> Level.ERROR;
-            case "4" -> Level.WARNING;
-            case "5", "6" -> Level.INFO;
-            case "7" -> Level.DEBUG;
-            default -> Level.NONE;
+            case "0", "1", "2", "3" -> LineLevel.ERROR;
+            case "4" -> LineLevel.WARNING;
+            case "5", "6" -> LineLevel.INFO;
+            case "7" -> LineLevel.DEBUG;
+            default -> LineLevel.NONE;
         };
     }
 
@@ -142,8 +142,8 @@ final class RecordReader {
         }
         int size = in.unpackMapHeader();
         for (int i = 0; i < size; i++) {
-            if (texts.text().equals("container_name")) {
-                setService(texts.text());
+            if (textReader.readText().equals("container_name")) {
+                setService(textReader.readText());
             } else {
                 in.skipValue();
             }
@@ -156,19 +156,19 @@ final class RecordReader {
             return;
         }
         appendKey(name);
-        texts.appendJson(extraFields, 1);
+        textReader.appendJson(extraFields, 1);
     }
 
     private void appendExtra(String name, String value) {
         if (extraFields.length() <= LogLine.MAX_CHARS) {
             appendKey(name);
-            texts.appendQuoted(value, extraFields);
+            textReader.appendQuoted(value, extraFields);
         }
     }
 
     private void appendKey(String name) {
         extraFields.append(extraFields.isEmpty() ? "" : ",");
-        texts.appendQuoted(name, extraFields);
+        textReader.appendQuoted(name, extraFields);
         extraFields.append(':');
     }
 }

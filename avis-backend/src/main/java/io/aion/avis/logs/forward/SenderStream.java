@@ -15,11 +15,11 @@ final class SenderStream extends FilterInputStream {
     private static final long PAUSE_MILLIS = 50;
 
     private final LineFlusher flusher;
-    private final boolean pauses;
+    private final boolean shouldPause;
     /** Whether a message has ended since the last read. */
-    private boolean betweenMessages;
+    private boolean isBetweenMessages;
     /** Whether the last read consumed all available data. */
-    private boolean drained;
+    private boolean isDrained;
 
     /** Flushes the lines that have been read. */
     interface LineFlusher {
@@ -29,31 +29,31 @@ final class SenderStream extends FilterInputStream {
     /**
      * Wraps a sender's stream.
      *
-     * @param pauses whether to pause; must be false with TLS, where a short read does not mean that no data is waiting
+     * @param shouldPause whether to pause; must be false with TLS, where a short read does not mean that no data is waiting
      * @param flusher called between messages, before a read that may block
      */
-    SenderStream(InputStream in, boolean pauses, LineFlusher flusher) {
+    SenderStream(InputStream in, boolean shouldPause, LineFlusher flusher) {
         super(in);
-        this.pauses = pauses;
+        this.shouldPause = shouldPause;
         this.flusher = flusher;
     }
 
-    void messageEnded() {
-        betweenMessages = true;
+    void markEndOfMessage() {
+        isBetweenMessages = true;
     }
 
     @Override
-    public int read(byte[] bytes, int from, int length) throws IOException {
-        if (betweenMessages) {
-            betweenMessages = false;
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+        if (isBetweenMessages) {
+            isBetweenMessages = false;
             flusher.run();
-            if (pauses && drained) {
+            if (shouldPause && isDrained) {
                 pause();
             }
         }
-        int read = super.read(bytes, from, length);
-        drained = read < length;
-        return read;
+        int count = super.read(bytes, offset, length);
+        isDrained = count < length;
+        return count;
     }
 
     private static void pause() throws InterruptedIOException {

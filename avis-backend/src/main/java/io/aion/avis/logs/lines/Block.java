@@ -8,32 +8,32 @@ import java.util.Map;
  * blocks belong to different services. Times are in epoch milliseconds.
  *
  * @param id the sequence number of the first line
- * @param last the sequence number of the last line
- * @param lines the number of lines, or 0 if the block remains only to preserve its read positions
- * @param arrived the arrival time of the last line
- * @param from the earliest timestamp of a line
- * @param to the latest timestamp of a line
- * @param worst the most severe level of a line
- * @param reached the position up to which each instance's output is stored, by instance name
+ * @param lastSequence the sequence number of the last line
+ * @param lineCount the number of lines, or 0 if the block remains only to preserve its read positions
+ * @param arrivedAt the arrival time of the last line
+ * @param minTimestamp the earliest timestamp of a line
+ * @param maxTimestamp the latest timestamp of a line
+ * @param maxLevel the most severe level of a line
+ * @param readPositions the position up to which each instance's output is stored, by instance name
  */
 public record Block(
         long id,
-        long last,
+        long lastSequence,
         String service,
-        int lines,
-        long bytes,
-        long arrived,
-        long from,
-        long to,
-        Level worst,
-        Map<String, String> reached) {
+        int lineCount,
+        long storedBytes,
+        long arrivedAt,
+        long minTimestamp,
+        long maxTimestamp,
+        LineLevel maxLevel,
+        Map<String, String> readPositions) {
 
     public Block {
-        reached = Map.copyOf(reached);
+        readPositions = Map.copyOf(readPositions);
     }
 
     /** Returns a copy without lines. It preserves the read positions, so that deleted output is not imported again. */
-    Block emptied() {
-        return new Block(id, last, service, 0, 0, arrived, from, to, Level.NONE, reached);
+    Block withoutLines() {
+        return new Block(id, lastSequence, service, 0, 0, arrivedAt, minTimestamp, maxTimestamp, LineLevel.NONE, readPositions);
     }
 }

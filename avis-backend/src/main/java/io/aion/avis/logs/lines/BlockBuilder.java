@@ -13,64 +13,64 @@ import java.util.zip.Deflater;
 public final class BlockBuilder {
 
     /** The uncompressed size of a full block. It takes 1 ms to compress, and 10 to 20 KiB in the store. */
-    public static final int FULL_BYTES = 128 << 10;
+    public static final int FULL_BLOCK_BYTES = 128 << 10;
 
     /** The estimated bytes per block for its two documents, their indexes, and its entry in memory. */
-    private static final int OVERHEAD = 1_000;
+    private static final int OVERHEAD_BYTES = 1_000;
 
     private final String service;
     private final long id;
-    private final Map<String, String> positions;
+    private final Map<String, String> readPositions;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 10);
-    private long last;
-    private int lines;
-    private long lastTime;
-    private long from = Long.MAX_VALUE;
-    private long to = Long.MIN_VALUE;
-    private Level worst = Level.NONE;
+    private long lastSequence;
+    private int lineCount;
+    private long lastTimestamp;
+    private long minTimestamp = Long.MAX_VALUE;
+    private long maxTimestamp = Long.MIN_VALUE;
+    private LineLevel maxLevel = LineLevel.NONE;
     private boolean closed;
 
     /**
      * Creates an empty block.
      *
      * @param id the sequence number of the first line
-     * @param positions how far each instance's output has been read, from the service's previous block. Reading resumes
+     * @param readPositions how far each instance's output has been read, from the service's previous block. Reading resumes
      *     there after a restart
      */
-    public BlockBuilder(String service, long id, Map<String, String> positions) {
+    public BlockBuilder(String service, long id, Map<String, String> readPositions) {
         this.service = service;
         this.id = id;
-        this.last = id;
-        this.positions = new HashMap<>(positions);
+        this.lastSequence = id;
+        this.readPositions = new HashMap<>(readPositions);
     }
 
     /** Adds a line. Its sequence number must be greater than the previous one. */
     public StoredLine add(long sequence, LogLine line) {
         byte[] text = line.text().getBytes(StandardCharsets.UTF_8);
-        writeVarint(sequence - last);
-        writeVarint(zigzag(line.at() - lastTime));
-        writeVarint(line.number());
+        writeVarint(sequence - lastSequence);
+        writeVarint(zigzag(line.timestamp() - lastTimestamp));
+        writeVarint(line.instanceNumber());
         // One byte holds the level in its low bits, and the stream above them.
-        bytes.write(line.level().ordinal() | line.output().ordinal() << LineReader.LEVEL_BITS);
+        bytes.write(line.level().ordinal() | line.stream().ordinal() << BlockDecoder.LEVEL_BITS);
         writeVarint(text.length);
         bytes.write(text, 0, text.length);
-        last = sequence;
-        lastTime = line.at();
-        from = Math.min(from, lastTime);
-        to = Math.max(to, lastTime);
-        worst = worst.compareTo(line.level()) < 0 ? line.level() : worst;
-        lines++;
+        lastSequence = sequence;
+        lastTimestamp = line.timestamp();
+        minTimestamp = Math.min(minTimestamp, lastTimestamp);
+        maxTimestamp = Math.max(maxTimestamp, lastTimestamp);
+        maxLevel = maxLevel.compareTo(line.level()) < 0 ? line.level() : maxLevel;
+        lineCount++;
         return new StoredLine(sequence, id, line);
     }
 
     /** Sets the position up to which this block covers an instance's output. */
-    public void reached(String instance, String position) {
-        positions.put(instance, position);
+    public void readPositions(String instance, String position) {
+        readPositions.put(instance, position);
     }
 
     /** Returns the read position of each instance. */
-    public Map<String, String> reached() {
-        return Map.copyOf(positions);
+    public Map<String, String> readPositions() {
+        return Map.copyOf(readPositions);
     }
 
     /** Returns the sequence number of the first line. */
@@ -85,7 +85,7 @@ public final class BlockBuilder {
 
     /** Returns whether the next line needs a new block. */
     public boolean isFull() {
-        return closed || bytes.size() >= FULL_BYTES;
+        return closed || bytes.size() >= FULL_BLOCK_BYTES;
     }
 
     /** Returns the uncompressed size in bytes. */
@@ -112,8 +112,8 @@ public final class BlockBuilder {
     }
 
     /** Returns the block's metadata, given the arrival time of its last line and its compressed size. */
-    public Block block(long arrived, int compressedSize) {
-        return new Block(id, last, service, lines, compressedSize + OVERHEAD, arrived, from, to, worst, positions);
+    public Block build(long arrivedAt, int compressedSize) {
+        return new Block(id, lastSequence, service, lineCount, compressedSize + OVERHEAD_BYTES, arrivedAt, minTimestamp, maxTimestamp, maxLevel, readPositions);
     }
 
     /** Maps 0, -1, 1, -2 to 0, 1, 2, 3, so that a small negative difference also takes few bytes. */
@@ -123,11 +123,11 @@ public final class BlockBuilder {
 
     /** Writes seven bits per byte, lowest first. A byte's top bit says that another byte follows. */
     private void writeVarint(long value) {
-        long rest = value;
-        while ((rest & ~0x7FL) != 0) {
-            bytes.write((int) (rest & 0x7F | 0x80));
-            rest >>>= 7;
+        long remaining = value;
+        while ((remaining & ~0x7FL) != 0) {
+            bytes.write((int) (remaining & 0x7F | 0x80));
+            remaining >>>= 7;
         }
-        bytes.write((int) rest);
+        bytes.write((int) remaining);
     }
 }

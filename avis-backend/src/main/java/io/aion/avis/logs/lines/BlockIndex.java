@@ -21,60 +21,60 @@ import java.util.function.Predicate;
  */
 public final class BlockIndex {
 
-    private final Map<String, Blocks> services = new HashMap<>();
-    private long bytes;
+    private final Map<String, ServiceBlocks> blocksByService = new HashMap<>();
+    private long totalBytes;
 
-    private static final class Blocks {
+    private static final class ServiceBlocks {
         private final NavigableMap<Long, Block> byId = new TreeMap<>();
         private long bytes;
         private long lines;
 
         /** Adds a block to the totals if {@code sign} is 1, or subtracts it if {@code sign} is -1. */
-        private void count(Block block, int sign) {
-            bytes += sign * block.bytes();
-            lines += (long) sign * block.lines();
+        private void updateTotals(Block block, int sign) {
+            bytes += sign * block.storedBytes();
+            lines += (long) sign * block.lineCount();
         }
     }
 
     /**
      * The storage statistics of one service. Times are in epoch milliseconds.
      *
-     * @param oldest the earliest timestamp in its oldest block
-     * @param newest the arrival time of its newest line
+     * @param oldestTimestamp the earliest timestamp in its oldest block
+     * @param newestArrival the arrival time of its newest line
      */
-    public record Share(String service, long lines, long bytes, long oldest, long newest) {}
+    public record ServiceUsage(String service, long lines, long bytes, long oldestTimestamp, long newestArrival) {}
 
     /** Adds a block, replacing any block with the same id. */
     public synchronized void put(Block block) {
         remove(block);
-        Blocks entry = services.computeIfAbsent(block.service(), name -> new Blocks());
+        ServiceBlocks entry = blocksByService.computeIfAbsent(block.service(), name -> new ServiceBlocks());
         entry.byId.put(block.id(), block);
-        entry.count(block, 1);
-        bytes += block.bytes();
+        entry.updateTotals(block, 1);
+        totalBytes += block.storedBytes();
     }
 
     /** Removes the block that has the same service and id. */
     public synchronized void remove(Block block) {
-        Blocks entry = services.get(block.service());
+        ServiceBlocks entry = blocksByService.get(block.service());
         Block removed = entry == null ? null : entry.byId.remove(block.id());
         if (entry == null || removed == null) {
             return;
         }
-        entry.count(removed, -1);
-        bytes -= removed.bytes();
+        entry.updateTotals(removed, -1);
+        totalBytes -= removed.storedBytes();
         if (entry.byId.isEmpty()) {
-            services.remove(block.service());
+            blocksByService.remove(block.service());
         }
     }
 
     /** Returns the total stored size of all blocks. */
-    public synchronized long bytes() {
-        return bytes;
+    public synchronized long totalBytes() {
+        return totalBytes;
     }
 
     /** Returns the newest block of a service. */
     public synchronized Optional<Block> newest(String service) {
-        Blocks entry = services.get(service);
+        ServiceBlocks entry = blocksByService.get(service);
         return entry == null
                 ? Optional.empty()
                 : Optional.of(entry.byId.lastEntry().getValue());
@@ -82,27 +82,27 @@ public final class BlockIndex {
 
     /** Returns whether the service has any block. */
     public synchronized boolean contains(String service) {
-        return services.containsKey(service);
+        return blocksByService.containsKey(service);
     }
 
     /** Returns the position up to which each instance's output is stored. */
     public synchronized Map<String, String> readPositions() {
         Map<String, String> positions = new HashMap<>();
-        services.values()
+        blocksByService.values()
                 .forEach(entry ->
-                        positions.putAll(entry.byId.lastEntry().getValue().reached()));
+                        positions.putAll(entry.byId.lastEntry().getValue().readPositions()));
         return positions;
     }
 
     /** Returns the number of services that have blocks. */
     public synchronized int serviceCount() {
-        return services.size();
+        return blocksByService.size();
     }
 
     /** Returns the highest sequence number, or 0 if there are no blocks. */
     public synchronized long lastSequence() {
-        return services.values().stream()
-                .mapToLong(entry -> entry.byId.lastEntry().getValue().last())
+        return blocksByService.values().stream()
+                .mapToLong(entry -> entry.byId.lastEntry().getValue().lastSequence())
                 .max()
                 .orElse(0);
     }
@@ -114,82 +114,82 @@ public final class BlockIndex {
      * @return that time, or the newest arrival time if no block is old enough; empty if there are no blocks
      */
     public synchronized Optional<Long> trustedTime(Duration minGap) {
-        List<Long> arrived = services.values().stream()
+        List<Long> arrivalTimes = blocksByService.values().stream()
                 .flatMap(entry -> entry.byId.values().stream())
-                .map(Block::arrived)
+                .map(Block::arrivedAt)
                 .sorted(Comparator.reverseOrder())
                 .toList();
-        return arrived.stream()
-                .filter(date -> date <= arrived.getFirst() - minGap.toMillis())
+        return arrivalTimes.stream()
+                .filter(time -> time <= arrivalTimes.getFirst() - minGap.toMillis())
                 .findFirst()
-                .or(() -> arrived.stream().findFirst());
+                .or(() -> arrivalTimes.stream().findFirst());
     }
 
     /** Returns the non-empty blocks that match, ordered by their last line, newest first. */
     public synchronized List<Block> find(Predicate<Block> filter) {
         List<Block> found = new ArrayList<>();
-        for (Blocks entry : services.values()) {
+        for (ServiceBlocks entry : blocksByService.values()) {
             collect(entry.byId.values(), filter, found);
         }
-        found.sort(Comparator.comparingLong(Block::last).reversed());
+        found.sort(Comparator.comparingLong(Block::lastSequence).reversed());
         return found;
     }
 
     /**
      * Returns a service's non-empty blocks on one side of the given id, nearest first.
      *
-     * @param newer true for the blocks after the id, and false for those before it
+     * @param isNewer true for the blocks after the id, and false for those before it
      */
-    public synchronized List<Block> neighbours(String service, long id, boolean newer) {
-        Blocks entry = services.get(service);
+    public synchronized List<Block> neighbours(String service, long id, boolean isNewer) {
+        ServiceBlocks entry = blocksByService.get(service);
         if (entry == null) {
             return List.of();
         }
-        NavigableMap<Long, Block> side = newer
+        NavigableMap<Long, Block> candidates = isNewer
                 ? entry.byId.tailMap(id, false)
                 : entry.byId.headMap(id, false).descendingMap();
         List<Block> found = new ArrayList<>();
-        collect(side.values(), block -> true, found);
+        collect(candidates.values(), block -> true, found);
         return found;
     }
 
     /** Returns the block with this id, unless it is empty. */
     public synchronized Optional<Block> get(long id) {
-        return services.values().stream()
+        return blocksByService.values().stream()
                 .flatMap(entry -> Optional.ofNullable(entry.byId.get(id)).stream())
-                .filter(block -> block.lines() > 0)
+                .filter(block -> block.lineCount() > 0)
                 .findFirst();
     }
 
     private static void collect(Collection<Block> blocks, Predicate<Block> filter, List<Block> out) {
         for (Block block : blocks) {
-            if (block.lines() > 0 && filter.test(block)) {
+            if (block.lineCount() > 0 && filter.test(block)) {
                 out.add(block);
             }
         }
     }
 
     /** Returns the statistics of each service that has lines, sorted by name. */
-    public synchronized List<Share> usage() {
-        List<Share> shares = new ArrayList<>();
-        services.forEach((service, entry) -> entry.byId.values().stream()
-                .filter(block -> block.lines() > 0)
+    public synchronized List<ServiceUsage> usage() {
+        List<ServiceUsage> usages = new ArrayList<>();
+        blocksByService.forEach((service, entry) -> entry.byId.values().stream()
+                .filter(block -> block.lineCount() > 0)
                 .findFirst()
-                .ifPresent(oldest -> shares.add(new Share(
+                .ifPresent(oldest -> usages.add(new ServiceUsage(
                         service,
                         entry.lines,
                         entry.bytes,
                         // A sender's clock may be ahead.
-                        Math.min(oldest.from(), oldest.arrived()),
-                        entry.byId.lastEntry().getValue().arrived()))));
-        shares.sort(Comparator.comparing(Share::service));
-        return shares;
+                        Math.min(oldest.minTimestamp(), oldest.arrivedAt()),
+                        entry.byId.lastEntry().getValue().arrivedAt()))));
+        usages.sort(Comparator.comparing(ServiceUsage::service));
+        return usages;
     }
 
     /** Returns the blocks of each service, oldest first. */
-    synchronized Map<String, List<Block>> all() {
-        Map<String, List<Block>> all = new HashMap<>();
-        services.forEach((service, entry) -> all.put(service, List.copyOf(entry.byId.values())));
-        return all;
+    synchronized Map<String, List<Block>> snapshot() {
+        Map<String, List<Block>> copy = new HashMap<>();
+        blocksByService.forEach((service, entry) -> copy.put(service, List.copyOf(entry.byId.values())));
+        return copy;
     }
 }

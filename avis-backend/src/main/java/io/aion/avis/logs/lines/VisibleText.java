@@ -9,7 +9,7 @@ public final class VisibleText {
 
     private static final char ESCAPE = '\u001B';
     /** Text that has only lower code points needs no normalization. */
-    private static final char FIRST_MARK = '\u0300';
+    private static final char FIRST_COMBINING_MARK = '\u0300';
 
     /**
      * Matches ECMA-48 escapes: control sequences (colours), OSC commands (links), and short ones as from {@code tput
@@ -31,7 +31,7 @@ public final class VisibleText {
      */
     public static String of(String text) {
         for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) == ESCAPE || text.charAt(i) >= FIRST_MARK) {
+            if (text.charAt(i) == ESCAPE || text.charAt(i) >= FIRST_COMBINING_MARK) {
                 return Normalizer.normalize(withoutColours(text), Normalizer.Form.NFC);
             }
         }
@@ -39,7 +39,7 @@ public final class VisibleText {
     }
 
     /** Returns whether the condition holds for the raw text or for the visible text. */
-    public static boolean rawOrVisible(String text, Predicate<String> condition) {
+    public static boolean matchesRawOrVisible(String text, Predicate<String> condition) {
         if (condition.test(text)) {
             return true;
         }

@@ -29,18 +29,18 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class OutputFeed implements AutoCloseable {
 
-    private static final String PATH = "/api/output/lines";
+    private static final String OUTPUT_PATH = "/api/output/lines";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     /** The service broker sends a heartbeat every 10 s. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final ServiceLocations services;
+    private final ServiceLocations serviceLocations;
     private final LogWriter writer;
     private final BlockIndex index;
     private final JsonMapper json;
     private final Clock clock;
     /** The position up to which each instance's output has been read, by instance name. */
-    private final Map<String, String> reached = new HashMap<>();
+    private final Map<String, String> readPositions = new HashMap<>();
     /** The argument {@code false} turns off warnings on failure, because restarts of the service broker are normal. */
     private final LogSourceRunner runner = new LogSourceRunner(
             "the service broker does not tell what microservices print",
@@ -51,8 +51,8 @@ public final class OutputFeed implements AutoCloseable {
     /** The request body. Its field "reached" holds the position at which to resume each instance's output. */
     private record ResumeRequest(Map<String, String> reached) {}
 
-    public OutputFeed(ServiceLocations services, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
-        this.services = services;
+    public OutputFeed(ServiceLocations serviceLocations, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
+        this.serviceLocations = serviceLocations;
         this.writer = writer;
         this.index = index;
         this.json = json;
@@ -70,18 +70,18 @@ public final class OutputFeed implements AutoCloseable {
     }
 
     private void read() throws IOException, InterruptedException, ExecutionException {
-        writer.loaded().get();
-        index.readPositions().forEach(reached::putIfAbsent);
-        Optional<URI> address = services.of("service-broker");
+        writer.indexLoaded().get();
+        index.readPositions().forEach(readPositions::putIfAbsent);
+        Optional<URI> address = serviceLocations.addressOf("service-broker");
         if (address.isEmpty()) {
             return;
         }
-        ServiceRequest request = new ServiceRequest("POST", address.get() + PATH, IDLE_TIMEOUT)
+        ServiceRequest request = new ServiceRequest("POST", address.get() + OUTPUT_PATH, IDLE_TIMEOUT)
                 .connectTimeout(CONNECT_TIMEOUT)
-                .json(new ResumeRequest(reached));
-        try (ServiceAnswer answer = request.send()) {
+                .json(new ResumeRequest(readPositions));
+        try (ServiceAnswer response = request.send()) {
             BufferedReader lines =
-                    new BufferedReader(new InputStreamReader(answer.orThrow().body(), StandardCharsets.UTF_8));
+                    new BufferedReader(new InputStreamReader(response.orThrow().body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null && !runner.isClosed(); line = lines.readLine()) {
                 runner.markHealthy();
                 // An empty line is a heartbeat.
@@ -95,11 +95,11 @@ public final class OutputFeed implements AutoCloseable {
     }
 
     private void store(PrintedOutput chunk) throws InterruptedException {
-        List<LogLine> lines = chunk.lines(clock.millis());
+        List<LogLine> lines = chunk.toLogLines(clock.millis());
         if (!lines.isEmpty()) {
             // No need to wait for the write: after a crash, reading resumes from the stored position.
             writer.add(lines, new LogWriter.SourcePosition(chunk.instance(), chunk.reached()));
-            reached.put(chunk.instance(), chunk.reached());
+            readPositions.put(chunk.instance(), chunk.reached());
         }
     }
 

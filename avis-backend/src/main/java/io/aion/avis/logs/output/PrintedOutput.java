@@ -1,8 +1,8 @@
 package io.aion.avis.logs.output;
 
-import io.aion.avis.logs.lines.Levels;
+import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import java.util.List;
 
 /**
@@ -15,14 +15,14 @@ import java.util.List;
  */
 record PrintedOutput(String instance, String service, int number, String reached, long at, String text) {
 
-    List<LogLine> lines(long now) {
-        long date = at == 0 ? now : at;
+    List<LogLine> toLogLines(long now) {
+        long timestamp = at == 0 ? now : at;
         // String.lines would also split at the carriage returns of a progress bar.
         return text.isEmpty()
                 ? List.of()
                 : List.of((text.endsWith("\n") ? text.substring(0, text.length() - 1) : text).split("\n", -1)).stream()
                         .map(line -> line.endsWith("\r") ? line.substring(0, line.length() - 1) : line)
-                        .map(line -> new LogLine(service, number, Output.ANY, Levels.of(line), date, line))
+                        .map(line -> new LogLine(service, number, StandardStream.ANY, LevelDetector.detect(line), timestamp, line))
                         .toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.aion.avis.logs.search;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LineListener;
 import io.aion.avis.logs.lines.StoredLine;
 import java.util.HashMap;
@@ -19,14 +19,14 @@ public final class ErrorLineController implements LineListener {
     /** Limits memory use, because senders can use arbitrary names. */
     private static final int MAX_SERVICES = 1_000;
 
-    private final Map<String, Long> counts = new HashMap<>();
+    private final Map<String, Long> errorCounts = new HashMap<>();
 
     @Override
     public synchronized void accept(List<StoredLine> lines) {
         for (StoredLine stored : lines) {
             String service = stored.line().service();
-            if (stored.line().level() == Level.ERROR && (counts.size() < MAX_SERVICES || counts.containsKey(service))) {
-                counts.merge(service, 1L, Long::sum);
+            if (stored.line().level() == LineLevel.ERROR && (errorCounts.size() < MAX_SERVICES || errorCounts.containsKey(service))) {
+                errorCounts.merge(service, 1L, Long::sum);
             }
         }
     }
@@ -34,6 +34,6 @@ public final class ErrorLineController implements LineListener {
     /** Returns the number of error lines of each service since avis-backend started. */
     @GetMapping("/api/logs/errors")
     public synchronized Map<String, Long> counts() {
-        return Map.copyOf(counts);
+        return Map.copyOf(errorCounts);
     }
 }

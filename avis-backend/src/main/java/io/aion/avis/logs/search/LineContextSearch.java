@@ -31,58 +31,58 @@ public final class LineContextSearch {
         this.store = store;
     }
 
-    /** The lines on one side of the hit, oldest first. {@code complete} means that this side has no further lines. */
-    private record Side(List<StoredLine> lines, boolean complete) {}
+    /** The lines on one side of the hit, oldest first. {@code isComplete} means that this side has no further lines. */
+    private record ContextSide(List<StoredLine> lines, boolean isComplete) {}
 
     /**
      * Returns a line with its context.
      *
      * @param limit the maximum number of lines on each side
-     * @param all whether to include the lines of other services
+     * @param allServices whether to include the lines of other services
      * @return the lines, or empty if the requested line is no longer stored
      * @throws DataAccessException if the store is unreachable
      */
-    Optional<LineView.Around> around(LineId hit, int limit, boolean all) {
-        Optional<StoredLine> line = lines(hit.block()).stream()
-                .filter(one -> one.place() == hit.place())
+    Optional<LineView.Around> findContext(LineId hit, int limit, boolean allServices) {
+        Optional<StoredLine> line = readBlock(hit.blockId()).stream()
+                .filter(stored -> stored.sequence() == hit.sequence())
                 .findFirst();
         return line.map(found -> {
             // The second argument selects the side: false for older lines, and true for newer lines.
-            Side older = readSide(hit, false, limit, all);
-            Side newer = readSide(hit, true, limit, all);
+            ContextSide older = readSide(hit, false, limit, allServices);
+            ContextSide newer = readSide(hit, true, limit, allServices);
             List<StoredLine> lines = new ArrayList<>(older.lines());
             lines.add(found);
             lines.addAll(newer.lines());
-            return view(hit, lines, older.complete(), newer.complete());
+            return toResponse(hit, lines, older.isComplete(), newer.isComplete());
         });
     }
 
-    /** Returns the next page of context in one direction, or empty if {@code page} is invalid. */
-    Optional<LineView.Around> nextPage(LineId hit, String page, int limit, boolean all) {
-        Matcher parts = PAGE_TOKEN.matcher(page);
+    /** Returns the next page of context in one direction, or empty if {@code pageToken} is invalid. */
+    Optional<LineView.Around> nextPage(LineId hit, String pageToken, int limit, boolean allServices) {
+        Matcher parts = PAGE_TOKEN.matcher(pageToken);
         return parts.matches()
                 ? LineId.parse(parts.group(2)).map(from -> {
-                    boolean newer = parts.group(1).equals("newer");
-                    Side side = readSide(from, newer, limit, all);
+                    boolean isNewer = parts.group(1).equals("newer");
+                    ContextSide side = readSide(from, isNewer, limit, allServices);
                     // A page links only to the next page in its own direction.
-                    return view(hit, side.lines(), newer || side.complete(), !newer || side.complete());
+                    return toResponse(hit, side.lines(), isNewer || side.isComplete(), !isNewer || side.isComplete());
                 })
                 : Optional.empty();
     }
 
     /** Builds the response, with the page tokens for older and newer lines unless they are omitted. */
-    private static LineView.Around view(LineId hit, List<StoredLine> lines, boolean first, boolean last) {
+    private static LineView.Around toResponse(LineId hit, List<StoredLine> lines, boolean omitOlderToken, boolean omitNewerToken) {
         List<LineView> views = LineView.of(lines);
         return new LineView.Around(
                 views,
-                hit.text(),
-                first || views.isEmpty() ? null : "older-" + views.getFirst().id(),
-                last || views.isEmpty() ? null : "newer-" + views.getLast().id());
+                hit.format(),
+                omitOlderToken || views.isEmpty() ? null : "older-" + views.getFirst().id(),
+                omitNewerToken || views.isEmpty() ? null : "newer-" + views.getLast().id());
     }
 
-    private List<StoredLine> lines(long block) {
+    private List<StoredLine> readBlock(long blockId) {
         List<StoredLine> lines = new ArrayList<>();
-        index.get(block).ifPresent(found -> store.read(found, lines::add));
+        index.get(blockId).ifPresent(found -> store.read(found, lines::add));
         return lines;
     }
 
@@ -90,49 +90,49 @@ public final class LineContextSearch {
      * Returns up to {@code limit} lines directly before or after a line. A block's id is the sequence number of its
      * first line.
      */
-    private Side readSide(LineId from, boolean newer, int limit, boolean all) {
-        Comparator<StoredLine> nearest = Comparator.comparingLong(StoredLine::place);
+    private ContextSide readSide(LineId from, boolean isNewer, int limit, boolean allServices) {
+        Comparator<StoredLine> bySequence = Comparator.comparingLong(StoredLine::sequence);
         // Keep the nearest lines in a heap, because blocks of different services overlap. One extra line shows that
         // there are more.
-        PriorityQueue<StoredLine> found = new PriorityQueue<>(newer ? nearest.reversed() : nearest);
-        for (Block block : blocks(from, newer, all)) {
+        PriorityQueue<StoredLine> nearestLines = new PriorityQueue<>(isNewer ? bySequence.reversed() : bySequence);
+        for (Block block : candidateBlocks(from, isNewer, allServices)) {
             // Stop once a whole block lies beyond the heap's head, which is the farthest line that is kept.
-            if (found.size() > limit
-                    && (newer
-                            ? block.id() > found.element().place()
-                            : block.last() < found.element().place())) {
+            if (nearestLines.size() > limit
+                    && (isNewer
+                            ? block.id() > nearestLines.element().sequence()
+                            : block.lastSequence() < nearestLines.element().sequence())) {
                 break;
             }
             store.read(block, line -> {
-                if (newer ? line.place() > from.place() : line.place() < from.place()) {
-                    found.add(line);
-                    if (found.size() > limit + 1) {
-                        found.remove();
+                if (isNewer ? line.sequence() > from.sequence() : line.sequence() < from.sequence()) {
+                    nearestLines.add(line);
+                    if (nearestLines.size() > limit + 1) {
+                        nearestLines.remove();
                     }
                 }
             });
         }
-        boolean complete = found.size() <= limit;
-        if (!complete) {
-            found.remove();
+        boolean isComplete = nearestLines.size() <= limit;
+        if (!isComplete) {
+            nearestLines.remove();
         }
-        return new Side(found.stream().sorted(nearest).toList(), complete);
+        return new ContextSide(nearestLines.stream().sorted(bySequence).toList(), isComplete);
     }
 
     /** Returns the blocks that may have lines on the given side, nearest first. */
-    private List<Block> blocks(LineId from, boolean newer, boolean all) {
-        if (all) {
-            List<Block> blocks = index.find(block -> newer ? block.last() > from.place() : block.id() < from.place());
-            return newer
+    private List<Block> candidateBlocks(LineId from, boolean isNewer, boolean allServices) {
+        if (allServices) {
+            List<Block> blocks = index.find(block -> isNewer ? block.lastSequence() > from.sequence() : block.id() < from.sequence());
+            return isNewer
                     ? blocks.stream()
                             .sorted(Comparator.comparingLong(Block::id))
                             .toList()
                     : blocks;
         }
         List<Block> blocks = new ArrayList<>();
-        index.get(from.block()).ifPresent(start -> {
+        index.get(from.blockId()).ifPresent(start -> {
             blocks.add(start);
-            blocks.addAll(index.neighbours(start.service(), start.id(), newer));
+            blocks.addAll(index.neighbours(start.service(), start.id(), isNewer));
         });
         return blocks;
     }

@@ -1,7 +1,7 @@
 package io.aion.avis.logs.search;
 
 import io.aion.avis.logs.lines.Block;
-import io.aion.avis.logs.lines.LineCopies;
+import io.aion.avis.logs.lines.LineCopyHolder;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.VisibleText;
 import io.aion.avis.logs.store.LineErasure;
@@ -29,32 +29,32 @@ public final class LineErasureController {
     private static final Logger LOG = LoggerFactory.getLogger(LineErasureController.class);
 
     private final LogWriter writer;
-    private final LineErasure lines;
-    private final List<LineCopies> copies;
+    private final LineErasure erasure;
+    private final List<LineCopyHolder> copyHolders;
 
-    /** Creates the controller. {@code copies} are the other components that keep log text. */
-    public LineErasureController(LogWriter writer, LineErasure lines, List<LineCopies> copies) {
+    /** Creates the controller. {@code copyHolders} are the other components that keep log text. */
+    public LineErasureController(LogWriter writer, LineErasure erasure, List<LineCopyHolder> copyHolders) {
         this.writer = writer;
-        this.lines = lines;
-        this.copies = copies;
+        this.erasure = erasure;
+        this.copyHolders = copyHolders;
     }
 
     /** Erases the matching log lines, and responds when it has finished. Searching all lines can take a while. */
     @PostMapping(Wanted.LINES)
     Erased erase(@RequestBody Wanted wanted) throws InterruptedException {
-        if (!writer.loaded().isDone() || !writer.problem().isEmpty()) {
+        if (!writer.indexLoaded().isDone() || !writer.problem().isEmpty()) {
             throw ProblemException.unavailable("MongoDB does not answer");
         }
         Wanted.ItemMatcher matcher = wanted.new ItemMatcher();
-        Predicate<LogLine> isErased = line -> VisibleText.rawOrVisible(
-                line.text(), text -> matcher.matchesLine(text, line.service(), Instant.ofEpochMilli(line.at())));
+        Predicate<LogLine> isErased = line -> VisibleText.matchesRawOrVisible(
+                line.text(), text -> matcher.matchesLine(text, line.service(), Instant.ofEpochMilli(line.timestamp())));
         try {
-            long count = lines.erase(block -> mayContain(block, wanted), isErased, wanted.dryRun());
+            long count = erasure.erase(block -> mayContain(block, wanted), isErased, wanted.dryRun());
             if (!wanted.dryRun()) {
                 // Do this even if no line matched, because copies can outlive their lines.
-                copies.forEach(copy -> copy.erase(isErased));
+                copyHolders.forEach(holder -> holder.erase(isErased));
                 if (wanted.person() != null) {
-                    copies.forEach(copy -> copy.erasePerson(wanted::isBefore));
+                    copyHolders.forEach(holder -> holder.erasePerson(wanted::isBefore));
                 }
             }
             return new Erased(count, "");
@@ -70,14 +70,14 @@ public final class LineErasureController {
      * request. That test also accepts future timestamps from a clock that was ahead, so it is applied to both the
      * earliest and the latest timestamp.
      */
-    private static boolean mayContain(Block block, Wanted wanted) {
-        Span span = wanted.span();
+    private static boolean mayContain(Block block, Wanted request) {
+        Span span = request.span();
         return span == null
-                ? wanted.person() != null
-                        && (wanted.isBefore(Instant.ofEpochMilli(block.from()))
-                                || wanted.isBefore(Instant.ofEpochMilli(block.to())))
+                ? request.person() != null
+                        && (request.isBefore(Instant.ofEpochMilli(block.minTimestamp()))
+                                || request.isBefore(Instant.ofEpochMilli(block.maxTimestamp())))
                 : block.service().equals(span.service())
-                        && block.to() >= span.from().toEpochMilli()
-                        && block.from() < span.to().toEpochMilli();
+                        && block.maxTimestamp() >= span.from().toEpochMilli()
+                        && block.minTimestamp() < span.to().toEpochMilli();
     }
 }

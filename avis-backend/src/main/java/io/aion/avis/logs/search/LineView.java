@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LineView(String id, String at, String service, int number, String stream, String level, String text) {
 
-    private static final DateTimeFormatter ISO = DateTimeFormatter.ofPattern(
+    private static final DateTimeFormatter TIMESTAMP_FORMAT = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
@@ -57,20 +57,20 @@ record LineView(String id, String at, String service, int number, String stream,
 
     /** The number, size and time range of a service's stored lines. */
     record Share(String service, long lines, long bytes, String oldest, String newest) {
-        static Share of(BlockIndex.Share share) {
-            return new Share(share.service(), share.lines(), share.bytes(), date(share.oldest()), date(share.newest()));
+        static Share of(BlockIndex.ServiceUsage share) {
+            return new Share(share.service(), share.lines(), share.bytes(), formatTimestamp(share.oldestTimestamp()), formatTimestamp(share.newestArrival()));
         }
     }
 
     static LineView of(StoredLine stored) {
         LogLine line = stored.line();
         return new LineView(
-                LineId.of(stored).text(),
-                date(line.at()),
+                LineId.of(stored).format(),
+                formatTimestamp(line.timestamp()),
                 line.service(),
-                line.number(),
-                line.output().word(),
-                line.level().word(),
+                line.instanceNumber(),
+                line.stream().apiName(),
+                line.level().apiName(),
                 line.text());
     }
 
@@ -78,7 +78,7 @@ record LineView(String id, String at, String service, int number, String stream,
         return lines.stream().map(LineView::of).toList();
     }
 
-    static String date(long millis) {
-        return ISO.format(Instant.ofEpochMilli(millis));
+    static String formatTimestamp(long millis) {
+        return TIMESTAMP_FORMAT.format(Instant.ofEpochMilli(millis));
     }
 }

@@ -33,20 +33,20 @@ public final class LogController {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogController.class);
 
-    private static final int MAX_CONTEXT = 500;
+    private static final int MAX_CONTEXT_LINES = 500;
     /** Users do not notice this delay. Batching the lines costs a tenth of sending each line separately. */
-    private static final long PAUSE_MILLIS = 100;
+    private static final long MIN_EVENT_INTERVAL_MILLIS = 100;
     /** How long to wait for a line before checking for shutdown. */
-    private static final long POLL_MILLIS = 1_000;
+    private static final long POLL_TIMEOUT_MILLIS = 1_000;
     /** How long to wait for pending writes. The limit keeps live lines working while MongoDB is unreachable. */
-    private static final long FLUSH_MILLIS = 2_000;
+    private static final long FLUSH_TIMEOUT_MILLIS = 2_000;
 
     private final LogWriter writer;
     private final BlockIndex index;
     private final LogSearch search;
-    private final LineContextSearch surroundings;
-    private final LiveLines live;
-    private final Watchers watchers;
+    private final LineContextSearch contextSearch;
+    private final LiveLineBroadcaster broadcaster;
+    private final Watchers eventStreams;
     private final JsonMapper json;
     private final Clock clock;
 
@@ -55,17 +55,17 @@ public final class LogController {
             LogWriter writer,
             BlockIndex index,
             LogSearch search,
-            LineContextSearch surroundings,
-            LiveLines live,
-            ConfigurableApplicationContext service,
+            LineContextSearch contextSearch,
+            LiveLineBroadcaster broadcaster,
+            ConfigurableApplicationContext context,
             JsonMapper json,
             Clock clock) {
         this.writer = writer;
         this.index = index;
         this.search = search;
-        this.surroundings = surroundings;
-        this.live = live;
-        this.watchers = new Watchers("new lines", service);
+        this.contextSearch = contextSearch;
+        this.broadcaster = broadcaster;
+        this.eventStreams = new Watchers("new lines", context);
         this.json = json;
         this.clock = clock;
     }
@@ -88,13 +88,13 @@ public final class LogController {
             @RequestParam(defaultValue = "") String page,
             @RequestParam(defaultValue = "false") boolean all)
             throws InterruptedException {
-        if (lines < 0 || lines > MAX_CONTEXT) {
-            throw ProblemException.badRequest("lines must be a number from 0 to " + MAX_CONTEXT);
+        if (lines < 0 || lines > MAX_CONTEXT_LINES) {
+            throw ProblemException.badRequest("lines must be a number from 0 to " + MAX_CONTEXT_LINES);
         }
         LineId hit = LineId.parse(id).orElseThrow(() -> notFound(id));
         return readStore(() -> page.isEmpty()
-                ? surroundings.around(hit, lines, all).orElseThrow(() -> notFound(id))
-                : surroundings
+                ? contextSearch.findContext(hit, lines, all).orElseThrow(() -> notFound(id))
+                : contextSearch
                         .nextPage(hit, page, lines, all)
                         .orElseThrow(() -> ProblemException.badRequest(
                                 "page must be what the answer before gave as older or newer, not \"" + page + "\"")));
@@ -110,13 +110,13 @@ public final class LogController {
         return readStore(() -> index.usage().stream().map(LineView.Share::of).toList());
     }
 
-    private <T> T readStore(Supplier<T> read) throws InterruptedException {
-        if (!writer.loaded().isDone()) {
+    private <T> T readStore(Supplier<T> query) throws InterruptedException {
+        if (!writer.indexLoaded().isDone()) {
             throw unavailable(writer.problem());
         }
         awaitWrites();
         try {
-            return read.get();
+            return query.get();
         } catch (DataAccessException e) {
             LOG.warn("logs can't be read: {}", e.getMessage());
             throw unavailable("");
@@ -136,13 +136,13 @@ public final class LogController {
             HttpServletResponse response)
             throws InterruptedException {
         LogQuery query = LogQuery.forLive(parameters);
-        try (LiveLines.Watcher watcher = live.watch(query)) {
+        try (LiveLineBroadcaster.LineSubscription subscription = broadcaster.subscribe(query)) {
             awaitWrites();
-            watchers.serve(response, events -> {
-                LineView.News batch = watcher.next(POLL_MILLIS);
+            eventStreams.serve(response, events -> {
+                LineView.News batch = subscription.poll(POLL_TIMEOUT_MILLIS);
                 if (!batch.lines().isEmpty()) {
                     events.sendNamed("lines", json.writeValueAsBytes(batch));
-                    Thread.sleep(PAUSE_MILLIS);
+                    Thread.sleep(MIN_EVENT_INTERVAL_MILLIS);
                 }
             });
         }
@@ -151,7 +151,7 @@ public final class LogController {
     /** Waits for pending writes, so that a search finds every line that the user has already seen live. */
     private void awaitWrites() throws InterruptedException {
         try {
-            writer.flush().get(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
+            writer.flush().get(FLUSH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | CancellationException | TimeoutException e) {
             LOG.debug("the newest lines are not stored yet", e);
         }

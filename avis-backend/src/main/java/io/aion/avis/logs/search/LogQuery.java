@@ -1,7 +1,7 @@
 package io.aion.avis.logs.search;
 
 import io.aion.avis.logs.lines.Block;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.VisibleText;
 import io.aion.spring.ProblemException;
@@ -18,14 +18,14 @@ import java.util.regex.Pattern;
  *
  * @param text a case-insensitive substring, or empty for any text
  * @param service the service, or empty for any
- * @param number the instance number, or 0 for any
- * @param level the minimum level
+ * @param instanceNumber the instance number, or 0 for any
+ * @param minLevel the minimum level
  * @param from the earliest timestamp (inclusive), in epoch milliseconds
  * @param to the latest timestamp (exclusive)
  * @param limit the maximum number of lines
- * @param before the sequence number below which to search, for paging
+ * @param beforeSequence the sequence number below which to search, for paging
  */
-record LogQuery(String text, String service, int number, Level level, long from, long to, int limit, long before) {
+record LogQuery(String text, String service, int instanceNumber, LineLevel minLevel, long from, long to, int limit, long beforeSequence) {
 
     static final int MAX_LIMIT = 1_000;
 
@@ -37,41 +37,41 @@ record LogQuery(String text, String service, int number, Level level, long from,
 
     /** Parses the request parameters of a search. */
     static LogQuery forSearch(Map<String, List<String>> parameters, Instant now) {
-        Set<String> known = new TreeSet<>(LIVE_PARAMETERS);
-        known.addAll(SEARCH_PARAMETERS);
-        return of(new Parameters(parameters, known), now);
+        Set<String> allowedNames = new TreeSet<>(LIVE_PARAMETERS);
+        allowedNames.addAll(SEARCH_PARAMETERS);
+        return of(new QueryParameters(parameters, allowedNames), now);
     }
 
     /** Parses the request parameters of a live subscription. */
     static LogQuery forLive(Map<String, List<String>> parameters) {
-        return of(new Parameters(parameters, new TreeSet<>(LIVE_PARAMETERS)), Instant.EPOCH);
+        return of(new QueryParameters(parameters, new TreeSet<>(LIVE_PARAMETERS)), Instant.EPOCH);
     }
 
-    private static LogQuery of(Parameters params, Instant now) {
-        long from = params.time("from", now, Long.MIN_VALUE);
-        long to = params.time("to", now, Long.MAX_VALUE);
+    private static LogQuery of(QueryParameters parameters, Instant now) {
+        long from = parameters.getTime("from", now, Long.MIN_VALUE);
+        long to = parameters.getTime("to", now, Long.MAX_VALUE);
         if (from >= to) {
             throw ProblemException.badRequest("from must be before to");
         }
         return new LogQuery(
-                params.get("text", ""),
-                params.get("service", ""),
-                (int) params.number("number", 0, 1, Integer.MAX_VALUE),
-                params.level(),
+                parameters.get("text", ""),
+                parameters.get("service", ""),
+                (int) parameters.getNumber("number", 0, 1, Integer.MAX_VALUE),
+                parameters.getLevel(),
                 from,
                 to,
-                (int) params.number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT),
-                params.number("page", Long.MAX_VALUE, 0, Long.MAX_VALUE));
+                (int) parameters.getNumber("limit", DEFAULT_LIMIT, 1, MAX_LIMIT),
+                parameters.getNumber("page", Long.MAX_VALUE, 0, Long.MAX_VALUE));
     }
 
     /** Validates and converts request parameters. */
-    private record Parameters(Map<String, List<String>> all, Set<String> known) {
+    private record QueryParameters(Map<String, List<String>> valuesByName, Set<String> allowedNames) {
 
-        Parameters {
-            all.forEach((name, values) -> {
-                if (!known.contains(name)) {
+        QueryParameters {
+            valuesByName.forEach((name, values) -> {
+                if (!allowedNames.contains(name)) {
                     throw ProblemException.badRequest(
-                            "there is no condition \"" + name + "\"; there are " + String.join(", ", known));
+                            "there is no condition \"" + name + "\"; there are " + String.join(", ", allowedNames));
                 }
                 if (values.size() != 1) {
                     throw ProblemException.badRequest(name + " is given " + values.size() + " times; give it once");
@@ -84,18 +84,18 @@ record LogQuery(String text, String service, int number, Level level, long from,
 
         /** Treats an empty parameter as absent, because a form sends all its fields. */
         String get(String name, String fallback) {
-            String value = all.getOrDefault(name, List.of("")).getFirst();
+            String value = valuesByName.getOrDefault(name, List.of("")).getFirst();
             return value.isEmpty() ? fallback : value;
         }
 
-        long number(String name, long fallback, long min, long max) {
+        long getNumber(String name, long fallback, long min, long max) {
             String value = get(name, "");
             if (value.isEmpty()) {
                 return fallback;
             }
-            boolean digits = value.length() <= MAX_DIGITS && value.chars().allMatch(c -> c >= '0' && c <= '9');
+            boolean isNumeric = value.length() <= MAX_DIGITS && value.chars().allMatch(c -> c >= '0' && c <= '9');
             // -1 is below every minimum, so anything but a number is rejected below.
-            long number = digits ? Long.parseLong(value) : -1;
+            long number = isNumeric ? Long.parseLong(value) : -1;
             if (number < min || number > max) {
                 throw ProblemException.badRequest(
                         name.equals("page")
@@ -105,44 +105,44 @@ record LogQuery(String text, String service, int number, Level level, long from,
             return number;
         }
 
-        long time(String name, Instant now, long fallback) {
+        long getTime(String name, Instant now, long fallback) {
             String value = get(name, "");
             return value.isEmpty()
                     ? fallback
                     : TimeParameter.require(name, value, now).toEpochMilli();
         }
 
-        Level level() {
+        LineLevel getLevel() {
             String value = get("level", "");
-            return Level.ofWord(value)
+            return LineLevel.fromApiName(value)
                     .orElseThrow(() -> ProblemException.badRequest(
                             "level must be error, warning, info or debug, not \"" + value + "\""));
         }
     }
 
     /** Returns whether a block may contain matching lines. A block's id is the sequence number of its first line. */
-    boolean mayBeIn(Block block) {
-        return block.id() < before
+    boolean mayMatch(Block block) {
+        return block.id() < beforeSequence
                 && (service.isEmpty() || block.service().equals(service))
-                && block.worst().compareTo(level) >= 0
-                && block.to() >= from
-                && block.from() < to;
+                && block.maxLevel().compareTo(minLevel) >= 0
+                && block.maxTimestamp() >= from
+                && block.minTimestamp() < to;
     }
 
     /** Tests lines against the query, with a precompiled pattern. */
-    final class Match {
+    final class LineMatcher {
         private final Pattern pattern = Pattern.compile(
                 VisibleText.of(text), Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 
         boolean matches(LogLine line) {
             return (service.isEmpty() || line.service().equals(service))
-                    && (number == 0 || line.number() == number)
-                    && line.level().compareTo(level) >= 0
-                    && line.at() >= from
-                    && line.at() < to
+                    && (instanceNumber == 0 || line.instanceNumber() == instanceNumber)
+                    && line.level().compareTo(minLevel) >= 0
+                    && line.timestamp() >= from
+                    && line.timestamp() < to
                     && (text.isEmpty()
-                            || VisibleText.rawOrVisible(
-                                    line.text(), one -> pattern.matcher(one).find()));
+                            || VisibleText.matchesRawOrVisible(
+                                    line.text(), candidate -> pattern.matcher(candidate).find()));
         }
     }
 }

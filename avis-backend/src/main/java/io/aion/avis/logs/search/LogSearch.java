@@ -34,24 +34,24 @@ public final class LogSearch {
      * @throws DataAccessException if the store is unreachable
      */
     LineView.Page find(LogQuery query) {
-        List<Block> blocks = index.find(query::mayBeIn);
-        LogQuery.Match match = query.new Match();
+        List<Block> blocks = index.find(query::mayMatch);
+        LogQuery.LineMatcher matcher = query.new LineMatcher();
         PriorityQueue<Deque<StoredLine>> heap = new PriorityQueue<>(Comparator.<Deque<StoredLine>>comparingLong(
-                        lines -> lines.getLast().place())
+                        lines -> lines.getLast().sequence())
                 .reversed());
         List<StoredLine> found = new ArrayList<>();
-        long start = System.nanoTime();
-        int next = 0;
+        long startNanos = System.nanoTime();
+        int nextBlock = 0;
         while (found.size() < query.limit()) {
             // The heap holds the remaining matches of each block read so far. Read another block only if it may have a
             // newer line.
-            if (next < blocks.size() && (heap.isEmpty() || blocks.get(next).last() > newest(heap))) {
-                long resumeAt = Math.max(blocks.get(next).last(), heap.isEmpty() ? 0 : newest(heap)) + 1;
+            if (nextBlock < blocks.size() && (heap.isEmpty() || blocks.get(nextBlock).lastSequence() > newestSequence(heap))) {
+                long resumeAt = Math.max(blocks.get(nextBlock).lastSequence(), heap.isEmpty() ? 0 : newestSequence(heap)) + 1;
                 // At the time limit, end the page, provided that the search has advanced.
-                if (System.nanoTime() - start > TIME_LIMIT_NANOS && resumeAt < query.before()) {
-                    return page(found, resumeAt, blocks.get(next).arrived());
+                if (System.nanoTime() - startNanos > TIME_LIMIT_NANOS && resumeAt < query.beforeSequence()) {
+                    return partialPage(found, resumeAt, blocks.get(nextBlock).arrivedAt());
                 }
-                Deque<StoredLine> lines = matchingLines(blocks.get(next++), query, match);
+                Deque<StoredLine> lines = matchingLines(blocks.get(nextBlock++), query, matcher);
                 if (!lines.isEmpty()) {
                     heap.add(lines);
                 }
@@ -65,31 +65,31 @@ public final class LogSearch {
                 }
             }
         }
-        if (heap.isEmpty() && next == blocks.size()) {
+        if (heap.isEmpty() && nextBlock == blocks.size()) {
             return new LineView.Page(LineView.of(found), null, null);
         }
         StoredLine last = found.getLast();
-        return page(found, last.place(), last.line().at());
+        return partialPage(found, last.sequence(), last.line().timestamp());
     }
 
-    private static long newest(PriorityQueue<Deque<StoredLine>> heap) {
-        return heap.element().getLast().place();
+    private static long newestSequence(PriorityQueue<Deque<StoredLine>> heap) {
+        return heap.element().getLast().sequence();
     }
 
     /**
      * Builds a page that has a next page.
      *
-     * @param before the sequence number below which the next page continues
-     * @param reached the oldest time that the search has covered, in epoch milliseconds
+     * @param beforeSequence the sequence number below which the next page continues
+     * @param searchedBackTo the oldest time that the search has covered, in epoch milliseconds
      */
-    private static LineView.Page page(List<StoredLine> found, long before, long reached) {
-        return new LineView.Page(LineView.of(found), String.valueOf(before), LineView.date(reached));
+    private static LineView.Page partialPage(List<StoredLine> found, long beforeSequence, long searchedBackTo) {
+        return new LineView.Page(LineView.of(found), String.valueOf(beforeSequence), LineView.formatTimestamp(searchedBackTo));
     }
 
-    private Deque<StoredLine> matchingLines(Block block, LogQuery query, LogQuery.Match match) {
+    private Deque<StoredLine> matchingLines(Block block, LogQuery query, LogQuery.LineMatcher matcher) {
         Deque<StoredLine> lines = new ArrayDeque<>();
         store.read(block, stored -> {
-            if (stored.place() < query.before() && match.matches(stored.line())) {
+            if (stored.sequence() < query.beforeSequence() && matcher.matches(stored.line())) {
                 lines.add(stored);
                 // Keep one extra line, to detect that there are older matches.
                 if (lines.size() > query.limit() + 1) {

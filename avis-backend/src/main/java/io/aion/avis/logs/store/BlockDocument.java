@@ -1,7 +1,7 @@
 package io.aion.avis.logs.store;
 
 import io.aion.avis.logs.lines.Block;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -39,23 +39,23 @@ record BlockDocument(
     record OutputPosition(String instance, String position) {}
 
     static BlockDocument of(Block block) {
-        List<OutputPosition> reached = block.reached().entrySet().stream()
-                .map(one -> new OutputPosition(one.getKey(), one.getValue()))
+        List<OutputPosition> positions = block.readPositions().entrySet().stream()
+                .map(entry -> new OutputPosition(entry.getKey(), entry.getValue()))
                 .toList();
         return new BlockDocument(
                 block.id(),
-                block.last(),
+                block.lastSequence(),
                 block.service(),
-                block.lines(),
-                block.bytes(),
-                block.arrived(),
-                block.from(),
-                block.to(),
-                block.worst().word(),
-                reached);
+                block.lineCount(),
+                block.storedBytes(),
+                block.arrivedAt(),
+                block.minTimestamp(),
+                block.maxTimestamp(),
+                block.maxLevel().apiName(),
+                positions);
     }
 
-    Block block() {
+    Block toBlock() {
         Map<String, String> positions =
                 reached.stream().collect(Collectors.toMap(OutputPosition::instance, OutputPosition::position));
         return new Block(
@@ -67,7 +67,7 @@ record BlockDocument(
                 arrived,
                 from,
                 to,
-                Level.ofWord(worst).orElse(Level.NONE),
+                LineLevel.fromApiName(worst).orElse(LineLevel.NONE),
                 positions);
     }
 }

@@ -15,21 +15,21 @@ public final class LogSourceRunner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogSourceRunner.class);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
     /** Short, so that recovery after a long outage is quick. An attempt costs only milliseconds. */
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
 
     private final String errorPrefix;
-    private final boolean warns;
-    private final Source source;
+    private final boolean shouldWarn;
+    private final LogSource source;
     private final Thread thread;
-    private final Backoff backoff = new Backoff(FIRST_PAUSE, MAX_PAUSE, 2);
+    private final Backoff backoff = new Backoff(INITIAL_BACKOFF, MAX_BACKOFF, 2);
     private volatile String problem = "";
     private volatile boolean closed;
 
     /** A source of log lines. */
     @FunctionalInterface
-    public interface Source {
+    public interface LogSource {
         /**
          * Reads lines until the source ends.
          *
@@ -42,14 +42,14 @@ public final class LogSourceRunner implements AutoCloseable {
      * Creates the runner without starting it.
      *
      * @param errorPrefix the start of the message to report if the source fails
-     * @param warns whether to log a warning each time the source fails for a new reason
-     * @param thread creates the thread, which {@link #close} interrupts
+     * @param shouldWarn whether to log a warning each time the source fails for a new reason
+     * @param threadBuilder creates the thread, which {@link #close} interrupts
      */
-    public LogSourceRunner(String errorPrefix, boolean warns, Thread.Builder thread, Source source) {
+    public LogSourceRunner(String errorPrefix, boolean shouldWarn, Thread.Builder threadBuilder, LogSource source) {
         this.errorPrefix = errorPrefix;
-        this.warns = warns;
+        this.shouldWarn = shouldWarn;
         this.source = source;
-        this.thread = thread.unstarted(this::run);
+        this.thread = threadBuilder.unstarted(this::run);
     }
 
     /** Starts the thread. */
@@ -79,11 +79,11 @@ public final class LogSourceRunner implements AutoCloseable {
                 try {
                     source.read();
                 } catch (IOException e) {
-                    failed(errorPrefix + ": " + e.getMessage());
+                    recordFailure(errorPrefix + ": " + e.getMessage());
                 } catch (ExecutionException | CancellationException e) {
                     return; // The log writer, for which the source was waiting, has closed.
                 } catch (RuntimeException e) {
-                    failed(errorPrefix + ": " + e);
+                    recordFailure(errorPrefix + ": " + e);
                 }
                 Thread.sleep(backoff.next());
             }
@@ -92,8 +92,8 @@ public final class LogSourceRunner implements AutoCloseable {
         }
     }
 
-    private void failed(String reason) {
-        if (warns && !closed && !reason.equals(problem)) {
+    private void recordFailure(String reason) {
+        if (shouldWarn && !closed && !reason.equals(problem)) {
             LOG.warn("{}; trying again", reason);
         }
         problem = reason;

@@ -4,7 +4,7 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 import static org.springframework.data.mongodb.core.query.Query.query;
 
 import io.aion.avis.logs.lines.Block;
-import io.aion.avis.logs.lines.LineReader;
+import io.aion.avis.logs.lines.BlockDecoder;
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.spring.mongo.StoreDatabase;
 import java.util.ArrayList;
@@ -29,11 +29,11 @@ import org.springframework.data.mongodb.core.query.Query;
  */
 public final class LogStore implements AutoCloseable {
 
-    private static final String ID = "id";
+    private static final String ID_FIELD = "id";
     private static final int PAGE_SIZE = 5_000;
 
     /** A block with its compressed lines. */
-    public record Packed(Block block, byte[] lines) {}
+    public record CompressedBlock(Block block, byte[] lines) {}
 
     @Document("logs.lines")
     private record Lines(@Id long id, byte[] data) {}
@@ -56,23 +56,23 @@ public final class LogStore implements AutoCloseable {
      * @throws DataAccessException if the store is unreachable
      */
     List<Block> load() {
-        List<Block> all = new ArrayList<>();
-        long last = 0;
-        int read;
+        List<Block> blocks = new ArrayList<>();
+        long lastId = 0;
+        int readInPage;
         do {
-            read = 0;
+            readInPage = 0;
             // Read in pages, because the embedded store limits the size of a result.
-            Query page = query(where(ID).gt(last)).with(Sort.by(ID)).limit(PAGE_SIZE);
+            Query page = query(where(ID_FIELD).gt(lastId)).with(Sort.by(ID_FIELD)).limit(PAGE_SIZE);
             for (BlockDocument document : database.template().find(page, BlockDocument.class)) {
-                Block block = document.block();
-                all.add(block);
-                last = block.id();
-                read++;
+                Block block = document.toBlock();
+                blocks.add(block);
+                lastId = block.id();
+                readInPage++;
             }
-        } while (read == PAGE_SIZE);
+        } while (readInPage == PAGE_SIZE);
         // Delete the lines of blocks that a crash left uncommitted.
-        database.template().remove(query(where(ID).gt(last)), Lines.class);
-        return all;
+        database.template().remove(query(where(ID_FIELD).gt(lastId)), Lines.class);
+        return blocks;
     }
 
     /**
@@ -80,27 +80,27 @@ public final class LogStore implements AutoCloseable {
      *
      * @throws DataAccessException if the store is unreachable; the call can safely be repeated
      */
-    void write(List<Packed> packed) {
-        replace(
+    void write(List<CompressedBlock> blocks) {
+        upsert(
                 database.template(),
-                packed.stream()
+                blocks.stream()
                         .map(item -> new Lines(item.block().id(), item.lines()))
                         .toList(),
                 Lines::id);
-        replace(
+        upsert(
                 database.durable(),
-                packed.stream().map(item -> BlockDocument.of(item.block())).toList(),
+                blocks.stream().map(item -> BlockDocument.of(item.block())).toList(),
                 BlockDocument::id);
     }
 
-    private static <T> void replace(MongoOperations mongo, List<T> documents, Function<T, Long> id) {
+    private static <T> void upsert(MongoOperations mongo, List<T> documents, Function<T, Long> idOf) {
         if (!documents.isEmpty()) {
             // Keep the order. A block records how far its source has been read. If it were stored before an earlier
             // block, a crash could lose that earlier block's lines for good.
             BulkOperations writes =
                     mongo.bulkOps(BulkMode.ORDERED, documents.getFirst().getClass());
             documents.forEach(item -> writes.replaceOne(
-                    query(where(ID).is(id.apply(item))),
+                    query(where(ID_FIELD).is(idOf.apply(item))),
                     item,
                     FindAndReplaceOptions.options().upsert()));
             writes.execute();
@@ -116,10 +116,10 @@ public final class LogStore implements AutoCloseable {
     void remove(List<Block> deleted, List<Block> emptied) {
         List<Long> ids =
                 Stream.concat(deleted.stream(), emptied.stream()).map(Block::id).toList();
-        database.template().remove(query(where(ID).in(ids)), Lines.class);
-        replace(database.durable(), emptied.stream().map(BlockDocument::of).toList(), BlockDocument::id);
+        database.template().remove(query(where(ID_FIELD).in(ids)), Lines.class);
+        upsert(database.durable(), emptied.stream().map(BlockDocument::of).toList(), BlockDocument::id);
         database.durable()
-                .remove(query(where(ID).in(deleted.stream().map(Block::id).toList())), BlockDocument.class);
+                .remove(query(where(ID_FIELD).in(deleted.stream().map(Block::id).toList())), BlockDocument.class);
     }
 
     /**
@@ -130,7 +130,7 @@ public final class LogStore implements AutoCloseable {
     public void read(Block block, Consumer<StoredLine> out) {
         Lines found = database.template().findById(block.id(), Lines.class);
         if (found != null) {
-            LineReader.read(block, found.data(), out);
+            BlockDecoder.read(block, found.data(), out);
         }
     }
 

@@ -3,7 +3,7 @@ package io.aion.avis.logs.store;
 import io.aion.avis.logs.lines.BlockBuilder;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.lines.LogRetention;
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.threads.Threads;
 import java.time.Clock;
@@ -38,10 +38,10 @@ public final class LogWriter implements AutoCloseable {
     private static final int BUFFER_BYTES = 2 << 20;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
-    private static final long FIRST_RETRY_MILLIS = 100;
-    private static final long MAX_RETRY_MILLIS = 5_000;
+    private static final long INITIAL_BACKOFF_MILLIS = 100;
+    private static final long MAX_BACKOFF_MILLIS = 5_000;
     /** The interval at which expired lines are deleted. */
-    private static final long SWEEP_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final long RETENTION_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /**
      * The position up to which an instance's output has been read.
@@ -53,37 +53,37 @@ public final class LogWriter implements AutoCloseable {
 
     private final LogStore store;
     private final BlockIndex index;
-    private final Retention retention;
+    private final LogRetention retention;
     private final Clock clock;
     private final Consumer<List<StoredLine>> listener;
     private final Semaphore freeBytes = new Semaphore(BUFFER_BYTES, true);
-    /** The next batch. Guarded by this object's lock, like {@link #blocks}. */
-    private WriteBatch pending = new WriteBatch();
+    /** The next batch. Guarded by this object's lock, like {@link #openBlocks}. */
+    private WriteBatch pendingBatch = new WriteBatch();
 
     private final List<Runnable> tasks = new ArrayList<>();
     /** Null until the index has been loaded. */
-    private @Nullable OpenBlocks blocks;
+    private @Nullable OpenBlocks openBlocks;
 
-    private final CompletableFuture<Void> loaded = new CompletableFuture<>();
+    private final CompletableFuture<Void> indexLoaded = new CompletableFuture<>();
     private final Thread thread;
     /** The batch that is being written. Only the writer thread sets it. */
-    private volatile WriteBatch writing = new WriteBatch();
+    private volatile WriteBatch inFlightBatch = new WriteBatch();
 
-    private long lastWrite;
-    private long lastSweep;
+    private long lastWriteNanos;
+    private long lastRetentionNanos;
     private volatile String problem = "";
     private volatile boolean closed;
 
     /** Creates the writer. {@code listener} receives all lines in order, before they are stored. */
     public LogWriter(
-            LogStore store, BlockIndex index, Retention retention, Clock clock, Consumer<List<StoredLine>> listener) {
+            LogStore store, BlockIndex index, LogRetention retention, Clock clock, Consumer<List<StoredLine>> listener) {
         this.store = store;
         this.index = index;
         this.retention = retention;
         this.clock = clock;
         this.listener = listener;
         this.thread = Thread.ofVirtual().name("log-writer").unstarted(this::run);
-        writing.stored.complete(null);
+        inFlightBatch.stored.complete(null);
     }
 
     /** Starts the writer thread, without waiting for MongoDB. */
@@ -105,27 +105,27 @@ public final class LogWriter implements AutoCloseable {
      */
     public void add(List<LogLine> lines, @Nullable SourcePosition position) throws InterruptedException {
         // Cap the size, so that lines that exceed the whole buffer do not block forever.
-        int weight = (int)
-                Math.min(BUFFER_BYTES, lines.stream().mapToLong(LogLine::weight).sum());
-        freeBytes.acquire(weight);
+        int bytes = (int)
+                Math.min(BUFFER_BYTES, lines.stream().mapToLong(LogLine::estimatedBytes).sum());
+        freeBytes.acquire(bytes);
         synchronized (this) {
-            while (blocks == null && !closed) {
+            while (openBlocks == null && !closed) {
                 wait();
             }
-            if (blocks == null || closed) {
-                freeBytes.release(weight);
+            if (openBlocks == null || closed) {
+                freeBytes.release(bytes);
                 throw new InterruptedException("avis-backend ends");
             }
-            List<StoredLine> numbered = new ArrayList<>(lines.size());
-            blocks.add(lines, position, numbered);
-            listener.accept(numbered);
+            List<StoredLine> storedLines = new ArrayList<>(lines.size());
+            openBlocks.add(lines, position, storedLines);
+            listener.accept(storedLines);
             // The first lines of a batch set its deadline. The first lines without a read position shorten the
             // deadline, because they can't be read again after a crash.
-            boolean deadlineChanges = pending.bytes == 0 || position == null && !pending.unrepeatable;
-            pending.bytes += weight;
-            pending.unrepeatable |= position == null;
+            boolean deadlineChanges = pendingBatch.bytes == 0 || position == null && !pendingBatch.hasVolatileLines;
+            pendingBatch.bytes += bytes;
+            pendingBatch.hasVolatileLines |= position == null;
             // Wake the writer thread only if its deadline changes or the batch is full.
-            if (deadlineChanges || pending.bytes >= BlockBuilder.FULL_BYTES) {
+            if (deadlineChanges || pendingBatch.bytes >= BlockBuilder.FULL_BLOCK_BYTES) {
                 notifyAll();
             }
         }
@@ -133,14 +133,14 @@ public final class LogWriter implements AutoCloseable {
 
     /** Requests an early write. Returns a future that completes when all lines added so far are stored. */
     public synchronized CompletableFuture<Void> flush() {
-        if (pending.bytes == 0) {
-            return writing.stored;
+        if (pendingBatch.bytes == 0) {
+            return inFlightBatch.stored;
         }
-        if (!pending.awaited) {
-            pending.awaited = true;
+        if (!pendingBatch.isAwaited) {
+            pendingBatch.isAwaited = true;
             notifyAll();
         }
-        return pending.stored;
+        return pendingBatch.stored;
     }
 
     /**
@@ -152,8 +152,8 @@ public final class LogWriter implements AutoCloseable {
     }
 
     /** Returns a future that completes when the index has been loaded. */
-    public CompletableFuture<Void> loaded() {
-        return loaded;
+    public CompletableFuture<Void> indexLoaded() {
+        return indexLoaded;
     }
 
     /** Returns the reason why lines can't be stored, or an empty string. */
@@ -163,18 +163,18 @@ public final class LogWriter implements AutoCloseable {
 
     private void run() {
         try {
-            retry(() -> store.load().forEach(index::put));
+            runWithRetry(() -> store.load().forEach(index::put));
             RetentionClock retentionClock = new RetentionClock(index, clock);
-            OpenBlocks open = open();
-            loaded.complete(null);
+            OpenBlocks open = initOpenBlocks();
+            indexLoaded.complete(null);
             // Backdate both times, so that the first retention check and the first awaited write are due at once.
-            lastSweep = System.nanoTime() - SWEEP_NANOS;
-            lastWrite = System.nanoTime() - WriteBatch.PAUSE_NANOS;
+            lastRetentionNanos = System.nanoTime() - RETENTION_INTERVAL_NANOS;
+            lastWriteNanos = System.nanoTime() - WriteBatch.AWAITED_INTERVAL_NANOS;
             do {
-                sweep(retentionClock);
-                await();
-                lastWrite = System.nanoTime();
-                store(open);
+                applyRetention(retentionClock);
+                awaitWork();
+                lastWriteNanos = System.nanoTime();
+                writePendingBatch(open);
             } while (!closed || hasPending());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -182,26 +182,26 @@ public final class LogWriter implements AutoCloseable {
             LOG.error("no logs are stored until avis-backend restarts", e);
             problem = "no logs are stored until avis-backend restarts: " + e;
         } finally {
-            cancel();
+            cancelPendingWrites();
         }
     }
 
-    private synchronized OpenBlocks open() {
+    private synchronized OpenBlocks initOpenBlocks() {
         OpenBlocks open = new OpenBlocks(index);
-        blocks = open;
+        openBlocks = open;
         notifyAll();
         return open;
     }
 
     private synchronized boolean hasPending() {
-        return pending.bytes > 0;
+        return pendingBatch.bytes > 0;
     }
 
     /** Waits until a write, a task or a retention check is due. */
-    private synchronized void await() throws InterruptedException {
-        long end = System.nanoTime() + SWEEP_NANOS;
-        while (!closed && pending.bytes < BlockBuilder.FULL_BYTES && tasks.isEmpty()) {
-            long remaining = (pending.bytes == 0 ? end : lastWrite + pending.intervalNanos()) - System.nanoTime();
+    private synchronized void awaitWork() throws InterruptedException {
+        long idleDeadline = System.nanoTime() + RETENTION_INTERVAL_NANOS;
+        while (!closed && pendingBatch.bytes < BlockBuilder.FULL_BLOCK_BYTES && tasks.isEmpty()) {
+            long remaining = (pendingBatch.bytes == 0 ? idleDeadline : lastWriteNanos + pendingBatch.intervalNanos()) - System.nanoTime();
             if (remaining <= 0) {
                 return;
             }
@@ -210,49 +210,49 @@ public final class LogWriter implements AutoCloseable {
     }
 
     /** Writes the pending batch, and then runs the pending tasks. */
-    private void store(OpenBlocks open) throws InterruptedException {
-        List<LogStore.Packed> packed;
+    private void writePendingBatch(OpenBlocks open) throws InterruptedException {
+        List<LogStore.CompressedBlock> changedBlocks;
         List<Runnable> dueTasks;
         synchronized (this) {
-            writing = pending;
-            pending = new WriteBatch();
-            packed = open.takeChanged(clock.millis());
+            inFlightBatch = pendingBatch;
+            pendingBatch = new WriteBatch();
+            changedBlocks = open.takeChanged(clock.millis());
             dueTasks = List.copyOf(tasks);
             if (!dueTasks.isEmpty()) {
                 tasks.clear();
-                open.close();
+                open.closeAll();
             }
         }
-        if (!packed.isEmpty()) {
-            retry(() -> store.write(packed));
+        if (!changedBlocks.isEmpty()) {
+            runWithRetry(() -> store.write(changedBlocks));
             synchronized (this) {
-                packed.forEach(one -> index.put(one.block()));
+                changedBlocks.forEach(compressed -> index.put(compressed.block()));
                 open.releaseWritten();
             }
         }
-        writing.stored.complete(null);
-        freeBytes.release(writing.bytes);
+        inFlightBatch.stored.complete(null);
+        freeBytes.release(inFlightBatch.bytes);
         dueTasks.forEach(Runnable::run);
     }
 
     /** Deletes old blocks if the size limit is exceeded, or the periodic check is due. */
-    private void sweep(RetentionClock retentionClock) throws InterruptedException {
-        if (index.bytes() <= retention.maxBytes() && System.nanoTime() - lastSweep < SWEEP_NANOS) {
+    private void applyRetention(RetentionClock retentionClock) throws InterruptedException {
+        if (index.totalBytes() <= retention.maxBytes() && System.nanoTime() - lastRetentionNanos < RETENTION_INTERVAL_NANOS) {
             return;
         }
-        Retention.Plan plan = retention.plan(index, retentionClock.now());
+        LogRetention.DeletionPlan plan = retention.plan(index, retentionClock.now());
         if (!plan.isEmpty()) {
-            retry(() -> store.remove(plan.gone(), plan.emptied()));
-            plan.gone().forEach(index::remove);
-            plan.emptied().forEach(index::put);
+            runWithRetry(() -> store.remove(plan.toDelete(), plan.toEmpty()));
+            plan.toDelete().forEach(index::remove);
+            plan.toEmpty().forEach(index::put);
         }
-        lastSweep = System.nanoTime();
+        lastRetentionNanos = System.nanoTime();
     }
 
-    private void retry(Runnable write) throws InterruptedException {
-        for (long pause = FIRST_RETRY_MILLIS; ; pause = Math.min(2 * pause, MAX_RETRY_MILLIS)) {
+    private void runWithRetry(Runnable operation) throws InterruptedException {
+        for (long backoffMillis = INITIAL_BACKOFF_MILLIS; ; backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS)) {
             try {
-                write.run();
+                operation.run();
                 if (!problem.isEmpty()) {
                     LOG.info("logs are stored again");
                 }
@@ -269,14 +269,14 @@ public final class LogWriter implements AutoCloseable {
                 }
                 problem = "MongoDB does not take logs: " + e.getMessage();
             }
-            Thread.sleep(pause);
+            Thread.sleep(backoffMillis);
         }
     }
 
     /** Fails the unwritten batches, and unblocks the waiting senders. */
-    private synchronized void cancel() {
+    private synchronized void cancelPendingWrites() {
         closed = true;
-        for (WriteBatch batch : List.of(writing, pending)) {
+        for (WriteBatch batch : List.of(inFlightBatch, pendingBatch)) {
             batch.stored.completeExceptionally(new CancellationException("avis-backend ends"));
             freeBytes.release(batch.bytes);
         }
@@ -293,7 +293,7 @@ public final class LogWriter implements AutoCloseable {
             closed = true;
             notifyAll();
         }
-        if (!loaded.isDone() || !problem.isEmpty() || !Threads.join(thread, CLOSE_TIMEOUT)) {
+        if (!indexLoaded.isDone() || !problem.isEmpty() || !Threads.join(thread, CLOSE_TIMEOUT)) {
             thread.interrupt();
         }
     }

@@ -23,17 +23,17 @@ final class OpenBlocks {
     /** The maximum number of service names. A sender might use a new tag for every line. */
     static final int MAX_SERVICES = 1_000;
     /** The service name for the lines of all further services. */
-    static final String OTHERS = "others";
+    static final String OVERFLOW_SERVICE = "others";
     /** The memory limit for open blocks. Beyond it, the least recently used blocks are closed. */
     private static final int MAX_BYTES = 4 << 20;
 
     private final BlockIndex index;
     /** In access order, so that the least recently used block comes first. */
-    private final Map<String, BlockBuilder> open = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, BlockBuilder> openByService = new LinkedHashMap<>(16, 0.75f, true);
     /** The blocks with unwritten lines, by id. */
-    private final Map<Long, BlockBuilder> changed = new LinkedHashMap<>();
+    private final Map<Long, BlockBuilder> changedById = new LinkedHashMap<>();
     /** The services that have lines but are not in the index yet. */
-    private final Set<String> unindexed = new HashSet<>();
+    private final Set<String> unindexedServices = new HashSet<>();
 
     private long nextSequence;
 
@@ -45,60 +45,60 @@ final class OpenBlocks {
     /**
      * Appends lines to their services' blocks, and adds them to {@code out} with their sequence numbers.
      *
-     * @param source the read position of the source of all these lines, or {@code null}
+     * @param position the read position of the source of all these lines, or {@code null}
      */
-    void add(List<LogLine> lines, LogWriter.@Nullable SourcePosition source, List<StoredLine> out) {
+    void add(List<LogLine> lines, LogWriter.@Nullable SourcePosition position, List<StoredLine> out) {
         BlockBuilder block = null;
         for (LogLine line : lines) {
-            LogLine named = limitServices(line);
-            block = blockFor(named.service());
-            out.add(block.add(nextSequence++, named));
+            LogLine accepted = applyServiceLimit(line);
+            block = blockFor(accepted.service());
+            out.add(block.add(nextSequence++, accepted));
         }
-        if (block != null && source != null) {
-            block.reached(source.instance(), source.position());
+        if (block != null && position != null) {
+            block.readPositions(position.instance(), position.position());
         }
     }
 
-    /** Returns the line, or a copy under {@link #OTHERS} if its service is new and the limit is reached. */
-    private LogLine limitServices(LogLine line) {
+    /** Returns the line, or a copy under {@link #OVERFLOW_SERVICE} if its service is new and the limit is reached. */
+    private LogLine applyServiceLimit(LogLine line) {
         String service = line.service();
-        if (open.containsKey(service) || index.contains(service)) {
+        if (openByService.containsKey(service) || index.contains(service)) {
             return line;
         }
-        if (index.serviceCount() + unindexed.size() < MAX_SERVICES) {
-            unindexed.add(service);
+        if (index.serviceCount() + unindexedServices.size() < MAX_SERVICES) {
+            unindexedServices.add(service);
             return line;
         }
         return new LogLine(
-                OTHERS, line.number(), line.output(), line.level(), line.at(), line.service() + ": " + line.text());
+                OVERFLOW_SERVICE, line.instanceNumber(), line.stream(), line.level(), line.timestamp(), line.service() + ": " + line.text());
     }
 
     private BlockBuilder blockFor(String service) {
-        BlockBuilder block = open.get(service);
+        BlockBuilder block = openByService.get(service);
         if (block == null || block.isFull()) {
             Map<String, String> positions =
-                    block == null ? index.newest(service).map(Block::reached).orElse(Map.of()) : block.reached();
+                    block == null ? index.newest(service).map(Block::readPositions).orElse(Map.of()) : block.readPositions();
             block = new BlockBuilder(service, nextSequence, positions);
-            open.put(service, block);
+            openByService.put(service, block);
         }
-        changed.put(block.id(), block);
+        changedById.put(block.id(), block);
         return block;
     }
 
     /** Returns compressed snapshots of the changed blocks. The caller must write them before any later snapshots. */
-    List<LogStore.Packed> takeChanged(long now) {
-        List<LogStore.Packed> packed = new ArrayList<>();
-        for (BlockBuilder block : changed.values()) {
+    List<LogStore.CompressedBlock> takeChanged(long now) {
+        List<LogStore.CompressedBlock> snapshots = new ArrayList<>();
+        for (BlockBuilder block : changedById.values()) {
             byte[] lines = block.compress();
-            packed.add(new LogStore.Packed(block.block(now, lines.length), lines));
+            snapshots.add(new LogStore.CompressedBlock(block.build(now, lines.length), lines));
         }
-        changed.clear();
-        return packed;
+        changedById.clear();
+        return snapshots;
     }
 
     /** Closes all blocks, so that further lines go into new ones. */
-    void close() {
-        open.values().forEach(BlockBuilder::close);
+    void closeAll() {
+        openByService.values().forEach(BlockBuilder::close);
     }
 
     /**
@@ -106,14 +106,14 @@ final class OpenBlocks {
      * {@link #MAX_BYTES}. Keeps blocks that have unwritten lines.
      */
     void releaseWritten() {
-        unindexed.removeIf(index::contains);
-        open.values().removeIf(block -> block.isFull() && !changed.containsKey(block.id()));
-        long bytes = open.values().stream().mapToLong(BlockBuilder::size).sum();
-        for (Iterator<BlockBuilder> oldest = open.values().iterator(); bytes > MAX_BYTES && oldest.hasNext(); ) {
-            BlockBuilder block = oldest.next();
-            if (!changed.containsKey(block.id())) {
+        unindexedServices.removeIf(index::contains);
+        openByService.values().removeIf(block -> block.isFull() && !changedById.containsKey(block.id()));
+        long bytes = openByService.values().stream().mapToLong(BlockBuilder::size).sum();
+        for (Iterator<BlockBuilder> iterator = openByService.values().iterator(); bytes > MAX_BYTES && iterator.hasNext(); ) {
+            BlockBuilder block = iterator.next();
+            if (!changedById.containsKey(block.id())) {
                 bytes -= block.size();
-                oldest.remove();
+                iterator.remove();
             }
         }
     }

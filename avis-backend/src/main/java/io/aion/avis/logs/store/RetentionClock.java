@@ -13,18 +13,18 @@ import java.time.Instant;
 final class RetentionClock {
 
     private final Clock clock;
-    private final SteadyClock steady;
-    private final Dates dates;
+    private final SteadyClock monotonicClock;
+    private final Dates trustedTime;
 
     /** Starts from the last trustworthy time that the stored blocks show. */
     RetentionClock(BlockIndex index, Clock clock) {
         this.clock = clock;
-        this.steady = new SteadyClock(clock);
-        this.dates = new Dates(index.trustedTime(Dates.DOUBT).map(Instant::ofEpochMilli), steady.now());
+        this.monotonicClock = new SteadyClock(clock);
+        this.trustedTime = new Dates(index.trustedTime(Dates.DOUBT).map(Instant::ofEpochMilli), monotonicClock.now());
     }
 
     /** Returns the trusted time, in epoch milliseconds. */
     long now() {
-        return dates.at(clock.instant(), steady.now()).date().toEpochMilli();
+        return trustedTime.at(clock.instant(), monotonicClock.now()).date().toEpochMilli();
     }
 }

@@ -15,35 +15,35 @@ import java.util.function.Function;
  * @param context up to five lines, oldest first. For a stack trace, these are its first line and the lines that name
  *     exceptions. Otherwise they are the last lines printed
  */
-public record CrashOutput(Entry entry, List<StoredLine> context) {
+public record CrashOutput(LogicalEntry entry, List<StoredLine> context) {
 
-    private static final int CONTEXT_LINES = 5;
+    private static final int MAX_CONTEXT_LINES = 5;
 
     /**
      * Extracts the crash output from an instance's last lines, given oldest first. Returns empty if there is no output.
      *
      * @param since the time before which errors are unrelated to the crash, in epoch milliseconds
-     * @param suppressor returns the name of the rule that suppresses a line, or an empty string
+     * @param suppressingRule returns the name of the rule that suppresses a line, or an empty string
      */
-    public static Optional<CrashOutput> of(List<StoredLine> lines, long since, Function<LogLine, String> suppressor) {
-        List<Entry> entries = new ArrayList<>();
+    public static Optional<CrashOutput> of(List<StoredLine> lines, long since, Function<LogLine, String> suppressingRule) {
+        List<LogicalEntry> entries = new ArrayList<>();
         EntryAssembler assembler = new EntryAssembler(entries::add);
-        lines.forEach(line -> assembler.add(line, suppressor.apply(line.line())));
+        lines.forEach(line -> assembler.add(line, suppressingRule.apply(line.line())));
         assembler.flush();
         // Drop the suppressed entries, which are those with a rule name. If all are suppressed, keep them, because a
         // crash is always reported.
-        if (entries.stream().anyMatch(entry -> entry.rule().isEmpty())) {
-            entries.removeIf(entry -> !entry.rule().isEmpty());
+        if (entries.stream().anyMatch(entry -> entry.ruleName().isEmpty())) {
+            entries.removeIf(entry -> !entry.ruleName().isEmpty());
         }
         // Each reduce() selects the last element.
         return entries.stream()
-                .filter(entry -> entry.isError() && entry.main().line().at() > since)
-                .reduce((one, next) -> next)
-                .or(() -> entries.stream().reduce((one, next) -> next))
+                .filter(entry -> entry.isError() && entry.mainLine().line().timestamp() > since)
+                .reduce((previous, next) -> next)
+                .or(() -> entries.stream().reduce((previous, next) -> next))
                 .map(entry -> new CrashOutput(
                         entry,
-                        entry.trace()
+                        entry.isTrace()
                                 ? entry.context()
-                                : lines.subList(Math.max(0, lines.size() - CONTEXT_LINES), lines.size())));
+                                : lines.subList(Math.max(0, lines.size() - MAX_CONTEXT_LINES), lines.size())));
     }
 }

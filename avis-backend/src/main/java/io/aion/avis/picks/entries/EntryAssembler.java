@@ -1,6 +1,6 @@
 package io.aion.avis.picks.entries;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.avis.logs.lines.VisibleText;
@@ -17,32 +17,32 @@ import org.jspecify.annotations.Nullable;
  * stderr and child processes, so a trace can resume after unrelated lines.
  *
  * <p>At most two entries are open for more lines: the current entry, and one interrupted trace. Each entry is emitted
- * once, with the recent lines as its context. An entry may stay open after it is emitted; see {@link #pause}.
+ * once, with the recent lines as its context. An entry may stay open after it is emitted; see {@link #onPause}.
  */
 public final class EntryAssembler {
 
-    private static final int RECENT_LINES = 4;
+    private static final int MAX_RECENT_LINES = 4;
     /** The number of characters to keep of each line, which is enough to extract its message. */
-    private static final int MAX_CHARS = 1_000;
+    private static final int MAX_LINE_CHARS = 1_000;
     /** The maximum time between two lines of one stack trace. */
     private static final long MAX_GAP_MILLIS = 1_000;
     /** The maximum number of entries to defer behind an incomplete stack trace. */
-    private static final int MAX_HELD = 100;
+    private static final int MAX_DEFERRED_ENTRIES = 100;
 
-    private final Consumer<Entry> out;
-    private final Deque<StoredLine> recent = new ArrayDeque<>(RECENT_LINES + 1);
+    private final Consumer<LogicalEntry> out;
+    private final Deque<StoredLine> recentLines = new ArrayDeque<>(MAX_RECENT_LINES + 1);
     /** The complete entries that follow the interrupted trace. They are deferred to preserve the order. */
-    private final List<Entry> held = new ArrayList<>();
+    private final List<LogicalEntry> deferredEntries = new ArrayList<>();
 
-    private @Nullable OpenEntry current;
+    private @Nullable OpenEntry currentEntry;
     /** A stack trace that unrelated lines have interrupted, and that may still resume. */
-    private @Nullable OpenEntry interrupted;
+    private @Nullable OpenEntry interruptedTrace;
 
     /** The recent lines at the moment of the interruption, as context for that trace. */
-    private List<StoredLine> beforeInterrupted = List.of();
+    private List<StoredLine> interruptedContext = List.of();
 
     /** Creates an assembler that passes each complete entry to {@code out}. */
-    public EntryAssembler(Consumer<Entry> out) {
+    public EntryAssembler(Consumer<LogicalEntry> out) {
         this.out = out;
     }
 
@@ -57,158 +57,158 @@ public final class EntryAssembler {
         if (shape == LineShape.BLANK) {
             return;
         }
-        StoredLine kept = truncate(line, text);
-        Level level = line.line().level();
-        if (interrupted != null) {
-            tryResume(interrupted, kept, shape, rule);
+        StoredLine truncated = truncate(line, text);
+        LineLevel level = line.line().level();
+        if (interruptedTrace != null) {
+            tryResume(interruptedTrace, truncated, shape, rule);
         }
-        TraceState next = current == null ? TraceState.NONE : current.nextState(shape, level, rule);
-        if (current != null && next != TraceState.NONE) {
-            current.append(kept, shape, next, rule);
+        TraceState next = currentEntry == null ? TraceState.NONE : currentEntry.nextState(shape, level, rule);
+        if (currentEntry != null && next != TraceState.NONE) {
+            currentEntry.append(truncated, shape, next, rule);
         } else {
             leaveCurrent();
-            current = new OpenEntry(kept, shape, rule);
+            currentEntry = new OpenEntry(truncated, shape, rule);
         }
-        recent.add(kept);
-        if (recent.size() > RECENT_LINES) {
-            recent.remove();
+        recentLines.add(truncated);
+        if (recentLines.size() > MAX_RECENT_LINES) {
+            recentLines.remove();
         }
     }
 
     /** Resumes the interrupted trace if the line belongs to it rather than to the current entry. */
     private void tryResume(OpenEntry trace, StoredLine line, LineShape shape, String rule) {
-        if (Math.abs(line.line().at() - trace.lastTime()) > MAX_GAP_MILLIS) {
-            emit(trace, beforeInterrupted);
-            interrupted = null;
+        if (Math.abs(line.line().timestamp() - trace.lastTimestamp()) > MAX_GAP_MILLIS) {
+            emit(trace, interruptedContext);
+            interruptedTrace = null;
             return;
         }
         // The current entry takes precedence if it is a trace itself, or may become one.
-        boolean canSwitch = current == null || (current.isPlain() && !current.mayBeginTrace());
-        boolean follows = trace.mayResumeWith(shape);
-        if (canSwitch && follows && trace.nextState(shape, line.line().level(), rule) != TraceState.NONE) {
+        boolean canSwitch = currentEntry == null || (currentEntry.isPlain() && !currentEntry.mayBeginTrace());
+        boolean canResume = trace.mayResumeWith(shape);
+        if (canSwitch && canResume && trace.nextState(shape, line.line().level(), rule) != TraceState.NONE) {
             leaveCurrent();
-            current = trace;
-            interrupted = null;
+            currentEntry = trace;
+            interruptedTrace = null;
         }
     }
 
     /**
      * Leaves the current entry, because the next line does not belong to it. If the entry may be a stack trace, it is
-     * kept as {@link #interrupted}. Any other entry is emitted, or deferred until the interrupted trace has been
+     * kept as {@link #interruptedTrace}. Any other entry is emitted, or deferred until the interrupted trace has been
      * emitted.
      */
     private void leaveCurrent() {
-        OpenEntry previous = current;
-        current = null;
+        OpenEntry previous = currentEntry;
+        currentEntry = null;
         if (previous == null) {
             return;
         }
-        if (previous.isTrace()) {
-            if (interrupted != null) {
-                emit(interrupted, beforeInterrupted);
+        if (previous.mayBeTrace()) {
+            if (interruptedTrace != null) {
+                emit(interruptedTrace, interruptedContext);
             }
-            interrupted = previous;
-            beforeInterrupted = List.copyOf(recent);
-        } else if (interrupted == null || interrupted.isEmitted()) {
-            emit(previous, List.copyOf(recent));
+            interruptedTrace = previous;
+            interruptedContext = List.copyOf(recentLines);
+        } else if (interruptedTrace == null || interruptedTrace.isEmitted()) {
+            emit(previous, List.copyOf(recentLines));
         } else if (!previous.isEmitted()) {
-            previous.emit(List.copyOf(recent), held::add);
-            if (held.size() >= MAX_HELD) {
-                emit(interrupted, beforeInterrupted);
+            previous.emit(List.copyOf(recentLines), deferredEntries::add);
+            if (deferredEntries.size() >= MAX_DEFERRED_ENTRIES) {
+                emit(interruptedTrace, interruptedContext);
             }
         }
     }
 
-    private void emit(OpenEntry entry, List<StoredLine> before) {
+    private void emit(OpenEntry entry, List<StoredLine> context) {
         if (!entry.isEmitted()) {
-            entry.emit(before, out);
+            entry.emit(context, out);
         }
-        emitHeld();
+        emitDeferred();
     }
 
-    private void emitHeld() {
-        held.forEach(out);
-        held.clear();
+    private void emitDeferred() {
+        deferredEntries.forEach(out);
+        deferredEntries.clear();
     }
 
     /** Emits and closes all open entries. */
     public void flush() {
-        if (interrupted != null) {
-            emit(interrupted, beforeInterrupted);
-            interrupted = null;
+        if (interruptedTrace != null) {
+            emit(interruptedTrace, interruptedContext);
+            interruptedTrace = null;
         }
-        if (current != null) {
-            emit(current, List.copyOf(recent));
-            current = null;
+        if (currentEntry != null) {
+            emit(currentEntry, List.copyOf(recentLines));
+            currentEntry = null;
         }
     }
 
     /**
      * Emits the open entries after a pause in the output. Late lines still join them instead of starting new entries.
      *
-     * @param isLong whether the pause is long enough to emit even a trace whose exception is still missing
+     * @param isLongPause whether the pause is long enough to emit even a trace whose exception is still missing
      */
-    public void pause(boolean isLong) {
-        if (interrupted != null) {
-            if (!isLong && interrupted.isUnfinished()) {
+    public void onPause(boolean isLongPause) {
+        if (interruptedTrace != null) {
+            if (!isLongPause && interruptedTrace.isAwaitingException()) {
                 return;
             }
-            emit(interrupted, beforeInterrupted);
+            emit(interruptedTrace, interruptedContext);
         }
-        if (current != null && (isLong || !current.isUnfinished())) {
-            emit(current, List.copyOf(recent));
+        if (currentEntry != null && (isLongPause || !currentEntry.isAwaitingException())) {
+            emit(currentEntry, List.copyOf(recentLines));
         }
     }
 
     /** Returns the sequence number of the first line that has not been emitted, or 0 if there is none. */
-    public long firstPending() {
-        if (interrupted != null && !interrupted.isEmitted()) {
-            return interrupted.sequence();
+    public long firstPendingSequence() {
+        if (interruptedTrace != null && !interruptedTrace.isEmitted()) {
+            return interruptedTrace.firstSequence();
         }
-        return current == null || current.isEmitted() ? 0 : current.sequence();
+        return currentEntry == null || currentEntry.isEmitted() ? 0 : currentEntry.firstSequence();
     }
 
     /** Drops the matching lines, and every entry whose first line or exception line matches. */
     void erase(Predicate<StoredLine> isErased) {
-        recent.removeIf(isErased);
-        held.removeIf(entry -> isErased.test(entry.main()));
-        held.replaceAll(entry -> entry.without(isErased));
-        beforeInterrupted = beforeInterrupted.stream().filter(isErased.negate()).toList();
-        if (current != null && current.has(isErased)) {
-            current = null;
+        recentLines.removeIf(isErased);
+        deferredEntries.removeIf(entry -> isErased.test(entry.mainLine()));
+        deferredEntries.replaceAll(entry -> entry.withoutContext(isErased));
+        interruptedContext = interruptedContext.stream().filter(isErased.negate()).toList();
+        if (currentEntry != null && currentEntry.anyLineMatches(isErased)) {
+            currentEntry = null;
         }
-        if (interrupted != null && interrupted.has(isErased)) {
-            interrupted = null;
+        if (interruptedTrace != null && interruptedTrace.anyLineMatches(isErased)) {
+            interruptedTrace = null;
         }
         // Emit the deferred entries if the trace that they were waiting for has been erased. That trace may also have
         // resumed: it is then the current entry, and began before the deferred entries. In that case they keep waiting.
-        boolean canEmitHeld = interrupted == null
-                && !held.isEmpty()
-                && (current == null
-                        || current.sequence() > held.getFirst().main().place());
-        if (canEmitHeld) {
-            emitHeld();
+        boolean canEmitDeferred = interruptedTrace == null
+                && !deferredEntries.isEmpty()
+                && (currentEntry == null
+                        || currentEntry.firstSequence() > deferredEntries.getFirst().mainLine().sequence());
+        if (canEmitDeferred) {
+            emitDeferred();
         }
     }
 
     /** Returns the most recent lines. */
-    public List<StoredLine> recent() {
-        return List.copyOf(recent);
+    public List<StoredLine> recentLines() {
+        return List.copyOf(recentLines);
     }
 
     private static StoredLine truncate(StoredLine stored, String text) {
         LogLine line = stored.line();
-        return text.length() <= MAX_CHARS && text.equals(line.text())
+        return text.length() <= MAX_LINE_CHARS && text.equals(line.text())
                 ? stored
                 : new StoredLine(
-                        stored.place(),
-                        stored.block(),
+                        stored.sequence(),
+                        stored.blockId(),
                         new LogLine(
                                 line.service(),
-                                line.number(),
-                                line.output(),
+                                line.instanceNumber(),
+                                line.stream(),
                                 line.level(),
-                                line.at(),
-                                LineMessage.cut(text, MAX_CHARS)));
+                                line.timestamp(),
+                                LineMessage.truncate(text, MAX_LINE_CHARS)));
     }
 }

@@ -1,7 +1,7 @@
 package io.aion.avis.picks.entries;
 
-import io.aion.avis.logs.lines.Level;
-import io.aion.avis.logs.lines.Levels;
+import io.aion.avis.logs.lines.LineLevel;
+import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.VisibleText;
 import java.util.List;
 import java.util.Locale;
@@ -17,9 +17,9 @@ public final class LineMessage {
     private static final Pattern EXCEPTION_PREFIX =
             Pattern.compile("Caused by: |\\[cause]: |Exception in thread \"[^\"]*\" |\\| (?=[\\w.]+(: |$))");
     /** The maximum number of leading words to remove: date, time, zone, level, process id and separators. */
-    private static final int MAX_WORDS = 8;
+    private static final int MAX_PREFIX_WORDS = 8;
     /** {@code ERR} is the shortest level. A single letter such as "I" is treated as an ordinary word. */
-    private static final int SHORTEST_LEVEL = 3;
+    private static final int MIN_LEVEL_CHARS = 3;
 
     private LineMessage() {}
 
@@ -28,7 +28,7 @@ public final class LineMessage {
         String text = VisibleText.withoutColours(line).stripLeading();
         if (text.startsWith("{")) {
             for (String name : MESSAGE_FIELDS) {
-                Optional<String> message = Field.find(text, name)
+                Optional<String> message = LineFields.find(text, name)
                         .filter(value -> !value.isBlank())
                         .filter(value -> !value.startsWith("{"));
                 if (message.isPresent()) {
@@ -38,7 +38,7 @@ public final class LineMessage {
         }
         // Every EXCEPTION_PREFIX starts with one of these characters, so most lines avoid the pattern.
         int begin = "CE[|".indexOf(text.isEmpty() ? ' ' : text.charAt(0)) < 0 ? 0 : skipExceptionPrefix(text);
-        begin = begin == 0 ? messageStart(text) : begin;
+        begin = begin == 0 ? findMessageStart(text) : begin;
         return firstLine(begin == 0 ? text : text.substring(begin));
     }
 
@@ -48,11 +48,11 @@ public final class LineMessage {
     }
 
     /** Truncates a text to a number of chars, without splitting a surrogate pair. */
-    public static String cut(String text, int max) {
-        if (text.length() <= max) {
+    public static String truncate(String text, int maxChars) {
+        if (text.length() <= maxChars) {
             return text;
         }
-        return text.substring(0, Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max);
+        return text.substring(0, Character.isHighSurrogate(text.charAt(maxChars - 1)) ? maxChars - 1 : maxChars);
     }
 
     private static String firstLine(String text) {
@@ -60,9 +60,9 @@ public final class LineMessage {
         return (end < 0 ? text : text.substring(0, end)).strip();
     }
 
-    private static int messageStart(String text) {
+    private static int findMessageStart(String text) {
         int begin = 0;
-        for (int words = 0; words < MAX_WORDS && begin < text.length(); words++) {
+        for (int words = 0; words < MAX_PREFIX_WORDS && begin < text.length(); words++) {
             int end = begin;
             while (end < text.length() && text.charAt(end) > ' ') {
                 end++;
@@ -84,31 +84,31 @@ public final class LineMessage {
      * Returns the index after a word's timestamp, level or separator, or {@code begin} if the word belongs to the
      * message.
      */
-    private static int skipPrefixWord(String text, int begin, int end, boolean afterPrefix) {
+    private static int skipPrefixWord(String text, int begin, int end, boolean isAfterPrefix) {
         int letters = 0;
         int digits = 0;
-        int signs = 0;
+        int dateSeparators = 0;
         int dots = 0;
         for (int i = begin; i < end; i++) {
             char c = text.charAt(i);
-            if (Letters.isDigit(c)) {
+            if (CharClasses.isDigit(c)) {
                 digits++;
             } else if (c == ':' || c == '-' || c == '/') {
-                signs++;
+                dateSeparators++;
             } else if (c == '.') {
                 dots++;
             // A T or Z after a digit belongs to an ISO timestamp, and does not count as a letter.
-            } else if (Letters.isLetter(c) && (digits == 0 || (c != 'T' && c != 'Z'))) {
+            } else if (CharClasses.isLetter(c) && (digits == 0 || (c != 'T' && c != 'Z'))) {
                 letters++;
             }
         }
         // A date or time, such as 2026-01-31T10:20:30Z or 10:20:30.123. With more dots, it may be an IP address.
-        boolean date = letters == 0 && digits >= 4 && signs >= 1 && dots < 2;
+        boolean isDate = letters == 0 && digits >= 4 && dateSeparators >= 1 && dots < 2;
         // The glog format of Kubernetes writes E0131 for an error on January 31st.
-        boolean glog = letters == 1 && digits == 4 && end - begin == 5 && "IWEF".indexOf(text.charAt(begin)) >= 0;
+        boolean isGlogPrefix = letters == 1 && digits == 4 && end - begin == 5 && "IWEF".indexOf(text.charAt(begin)) >= 0;
         // Spring Boot prints the process id and "---" after the level.
-        boolean separator = afterPrefix && letters == 0 && (digits == 0 || text.startsWith(" ---", end));
-        return date || glog || separator ? end : skipLevel(text, begin, end);
+        boolean isSeparator = isAfterPrefix && letters == 0 && (digits == 0 || text.startsWith(" ---", end));
+        return isDate || isGlogPrefix || isSeparator ? end : skipLevel(text, begin, end);
     }
 
     /**
@@ -117,22 +117,22 @@ public final class LineMessage {
      */
     private static int skipLevel(String text, int begin, int end) {
         int from = begin;
-        while (from < end && !Letters.isLetterOrDigit(text.charAt(from))) {
+        while (from < end && !CharClasses.isLetterOrDigit(text.charAt(from))) {
             from++;
         }
         int to = from;
-        while (to < end && Letters.isLetter(text.charAt(to))) {
+        while (to < end && CharClasses.isLetter(text.charAt(to))) {
             to++;
         }
-        if (to - from < SHORTEST_LEVEL || (to < end && ":])>,;|".indexOf(text.charAt(to)) < 0)) {
+        if (to - from < MIN_LEVEL_CHARS || (to < end && ":])>,;|".indexOf(text.charAt(to)) < 0)) {
             return begin;
         }
         String word = text.substring(from, to);
-        boolean marked = from > begin || to < end;
-        if (Levels.ofWord(word) == Level.NONE || !(marked || word.equals(word.toUpperCase(Locale.ROOT)))) {
+        boolean hasPunctuation = from > begin || to < end;
+        if (LevelDetector.parse(word) == LineLevel.NONE || !(hasPunctuation || word.equals(word.toUpperCase(Locale.ROOT)))) {
             return begin;
         }
-        while (to < end && !Letters.isLetterOrDigit(text.charAt(to))) {
+        while (to < end && !CharClasses.isLetterOrDigit(text.charAt(to))) {
             to++;
         }
         return to;

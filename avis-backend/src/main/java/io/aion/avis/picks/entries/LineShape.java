@@ -46,7 +46,7 @@ enum LineShape {
     RUST_NOTE,
     OTHER;
 
-    private static final List<String> EXCEPTIONS = List.of("Error", "Exception", "Throwable");
+    private static final List<String> EXCEPTION_SUFFIXES = List.of("Error", "Exception", "Throwable");
 
     static LineShape of(String text) {
         int begin = 0;
@@ -59,14 +59,14 @@ enum LineShape {
         if (begin > 0) {
             return ofIndented(text, begin);
         }
-        char first = text.charAt(0);
-        if (Letters.isLetter(first)) {
-            return ofWord(text);
+        char firstChar = text.charAt(0);
+        if (CharClasses.isLetter(firstChar)) {
+            return ofUnindented(text);
         }
-        return switch (first) {
+        return switch (firstChar) {
             case '}', ']', ')' -> text.length() <= 2 ? BRACKET : OTHER;
             case '[' -> text.startsWith("[signal ") ? GO_CALL : OTHER;
-            case '/' -> endsWithLineNo(text) ? SOURCE : OTHER;
+            case '/' -> endsWithLineNumber(text) ? SOURCE : OTHER;
             default -> OTHER;
         };
     }
@@ -90,8 +90,8 @@ enum LineShape {
     /** Returns whether a {@link #GROUP_LINE} names an exception. */
     static boolean namesExceptionInGroup(String line) {
         String text = line.stripLeading();
-        String rest = text.startsWith("| ") ? text.substring(2) : "";
-        return isException(rest) || isDotted(rest) || mayNameException(rest);
+        String content = text.startsWith("| ") ? text.substring(2) : "";
+        return startsWithException(content) || startsWithDottedName(content) || mayNameException(content);
     }
 
     /** Returns whether this shape occurs only in stack traces, so that it can resume an interrupted trace. */
@@ -126,15 +126,15 @@ enum LineShape {
      * no labels}.
      */
     static boolean namesException(String text) {
-        for (String name : EXCEPTIONS) {
-            for (int at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
-                if (endsName(text, at + name.length())) {
+        for (String suffix : EXCEPTION_SUFFIXES) {
+            for (int index = text.indexOf(suffix); index >= 0; index = text.indexOf(suffix, index + 1)) {
+                if (isEndOfName(text, index + suffix.length())) {
                     return true;
                 }
             }
         }
         // Also accept a qualified class name with another suffix, such as "com.example.NoLabel".
-        return isDotted(text) && Character.isUpperCase(text.charAt(text.lastIndexOf('.', endOfName(text, 0) - 1) + 1));
+        return startsWithDottedName(text) && Character.isUpperCase(text.charAt(text.lastIndexOf('.', endOfName(text, 0) - 1) + 1));
     }
 
     private static boolean isBlank(char c) {
@@ -143,13 +143,13 @@ enum LineShape {
 
     private static boolean isFrame(String text, int begin) {
         if (text.startsWith("at ", begin)) {
-            return text.endsWith(")") || text.endsWith(") {") || (text.indexOf('/') > 0 && endsWithLineNo(text));
+            return text.endsWith(")") || text.endsWith(") {") || (text.indexOf('/') > 0 && endsWithLineNumber(text));
         }
         return text.startsWith("File \"", begin) || (text.startsWith("... ", begin) && text.indexOf("more") > 0);
     }
 
     /** Classifies a line that starts with a letter. */
-    private static LineShape ofWord(String text) {
+    private static LineShape ofUnindented(String text) {
         if (text.startsWith("Traceback (most recent call last)")) {
             return TRACEBACK;
         }
@@ -178,29 +178,29 @@ enum LineShape {
         if (text.startsWith("Node.js v")) {
             return NODE_VERSION;
         }
-        if ((text.startsWith("node:") || text.startsWith("file://")) && endsWithLineNo(text)) {
+        if ((text.startsWith("node:") || text.startsWith("file://")) && endsWithLineNumber(text)) {
             return SOURCE;
         }
-        return isException(text) ? HEADLINE : isCall(text) ? GO_CALL : isDotted(text) ? DOTTED : OTHER;
+        return startsWithException(text) ? HEADLINE : isGoCall(text) ? GO_CALL : startsWithDottedName(text) ? DOTTED : OTHER;
     }
 
     /** Returns whether the text ends with a colon and a line number. */
-    private static boolean endsWithLineNo(String text) {
+    private static boolean endsWithLineNumber(String text) {
         int end = text.length();
-        while (end > 0 && Letters.isDigit(text.charAt(end - 1))) {
+        while (end > 0 && CharClasses.isDigit(text.charAt(end - 1))) {
             end--;
         }
         return end < text.length() && end > 0 && text.charAt(end - 1) == ':';
     }
 
-    private static boolean isException(String text) {
+    private static boolean startsWithException(String text) {
         int begin = text.startsWith("Uncaught ") ? "Uncaught ".length() : 0;
         int end = endOfName(text, begin);
-        if (!endsName(text, end)) {
+        if (!isEndOfName(text, end)) {
             return false;
         }
-        for (String name : EXCEPTIONS) {
-            if (end - begin >= name.length() && text.startsWith(name, end - name.length())) {
+        for (String suffix : EXCEPTION_SUFFIXES) {
+            if (end - begin >= suffix.length() && text.startsWith(suffix, end - suffix.length())) {
                 return true;
             }
         }
@@ -211,7 +211,7 @@ enum LineShape {
      * Returns whether an exception's name can end at this index. Node.js may append a code: {@code Error
      * [ERR_STREAM_DESTROYED]: closed}.
      */
-    private static boolean endsName(String text, int end) {
+    private static boolean isEndOfName(String text, int end) {
         return end == text.length() || text.charAt(end) == ':' || text.startsWith(" [", end);
     }
 
@@ -228,11 +228,11 @@ enum LineShape {
         return begin < end
                 && Character.isUpperCase(text.charAt(begin))
                 && IntStream.range(begin + 1, end)
-                        .anyMatch(at ->
-                                Character.isLowerCase(text.charAt(at - 1)) && Character.isUpperCase(text.charAt(at)));
+                        .anyMatch(i ->
+                                Character.isLowerCase(text.charAt(i - 1)) && Character.isUpperCase(text.charAt(i)));
     }
 
-    private static boolean isDotted(String text) {
+    private static boolean startsWithDottedName(String text) {
         int end = endOfName(text, 0);
         int dot = text.lastIndexOf('.', end - 1);
         return dot > 0 && dot < end - 1 && (end == text.length() || text.startsWith(": ", end));
@@ -247,15 +247,15 @@ enum LineShape {
     }
 
     private static boolean isNameChar(char c) {
-        return Letters.isLetterOrDigit(c) || c == '.' || c == '_' || c == '$';
+        return CharClasses.isLetterOrDigit(c) || c == '.' || c == '_' || c == '$';
     }
 
     /**
      * Recognizes a Go call such as {@code main.read(0x12)}: a dotted name without spaces, followed by its arguments.
      */
-    private static boolean isCall(String text) {
-        int open = text.indexOf('(');
-        int blank = text.indexOf(' ');
-        return open > 0 && text.endsWith(")") && (blank < 0 || blank > open) && text.lastIndexOf('.', open) > 0;
+    private static boolean isGoCall(String text) {
+        int openParen = text.indexOf('(');
+        int firstSpace = text.indexOf(' ');
+        return openParen > 0 && text.endsWith(")") && (firstSpace < 0 || firstSpace > openParen) && text.lastIndexOf('.', openParen) > 0;
     }
 }

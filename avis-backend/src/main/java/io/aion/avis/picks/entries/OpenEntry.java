@@ -1,6 +1,6 @@
 package io.aion.avis.picks.entries;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.StoredLine;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,42 +17,42 @@ import java.util.function.Predicate;
 final class OpenEntry {
 
     /** A Java stack overflow prints about 1,000 lines. */
-    private static final int MAX_LINES = 2_000;
+    private static final int MAX_TRACE_LINES = 2_000;
     /**
      * The maximum length of an ordinary entry: a line and the indented lines after it. More indented lines suggest that
      * the program indents all its output.
      */
-    private static final int MAX_PLAIN = 50;
+    private static final int MAX_PLAIN_LINES = 50;
     /** The number of lines to show for an entry, including context. */
-    private static final int MAX_SHOWN = 5;
+    private static final int MAX_SHOWN_LINES = 5;
 
-    private final StoredLine first;
+    private final StoredLine firstLine;
     /** The most recent lines, after the first, that name an exception, a cause or a panic message. */
     private final List<StoredLine> keyLines = new ArrayList<>();
 
     private TraceState state;
-    private int lines = 1;
-    private final Level level;
-    /** Whether the entry is certainly a stack trace. See also {@link #isTrace()}. */
-    private boolean trace;
+    private int lineCount = 1;
+    private final LineLevel level;
+    /** Whether the entry is certainly a stack trace. See also {@link #mayBeTrace()}. */
+    private boolean isConfirmedTrace;
 
-    private String rule;
+    private String ruleName;
     private boolean emitted;
-    private long lastTime;
+    private long lastTimestamp;
 
     /** Starts an entry with a line and the name of the rule that matches it, which may be empty. */
     OpenEntry(StoredLine line, LineShape shape, String lineRule) {
-        this.first = line;
+        this.firstLine = line;
         this.state = TraceState.initial(shape);
         this.level = line.line().level();
-        this.trace = state.beginsTrace();
-        this.rule = lineRule;
-        this.lastTime = line.line().at();
+        this.isConfirmedTrace = state.beginsTrace();
+        this.ruleName = lineRule;
+        this.lastTimestamp = line.line().timestamp();
     }
 
     /** Returns the state after the given line, or {@link TraceState#NONE} if the line does not belong to this entry. */
-    TraceState nextState(LineShape shape, Level lineLevel, String lineRule) {
-        if (lines >= (state == TraceState.PLAIN ? MAX_PLAIN : MAX_LINES)) {
+    TraceState nextState(LineShape shape, LineLevel lineLevel, String lineRule) {
+        if (lineCount >= (state == TraceState.PLAIN ? MAX_PLAIN_LINES : MAX_TRACE_LINES)) {
             return TraceState.NONE;
         }
         if (state == TraceState.PYTHON_LINE
@@ -63,12 +63,12 @@ final class OpenEntry {
             return TraceState.NONE;
         }
         // After an ordinary line, an indented line starts its own entry if it is a warning or worse, or matches a rule.
-        boolean standalone = lineLevel.compareTo(Level.WARNING) >= 0 || !lineRule.isEmpty();
-        if (state == TraceState.PLAIN && (shape == LineShape.INDENTED || shape == LineShape.GROUP_LINE) && standalone) {
+        boolean isStandalone = lineLevel.compareTo(LineLevel.WARNING) >= 0 || !lineRule.isEmpty();
+        if (state == TraceState.PLAIN && (shape == LineShape.INDENTED || shape == LineShape.GROUP_LINE) && isStandalone) {
             return TraceState.NONE;
         }
         // The second argument says whether the entry is a single error or warning, which a trace may still follow.
-        return state.next(shape, !emitted && lines == 1 && level.compareTo(Level.WARNING) >= 0);
+        return state.next(shape, !emitted && lineCount == 1 && level.compareTo(LineLevel.WARNING) >= 0);
     }
 
     /** Appends a line, and moves to the state {@code next}. */
@@ -88,24 +88,24 @@ final class OpenEntry {
                         && LineShape.namesExceptionInGroup(line.line().text()));
         if (isKeyLine) {
             keyLines.add(line);
-            if (keyLines.size() == MAX_SHOWN) {
+            if (keyLines.size() == MAX_SHOWN_LINES) {
                 keyLines.removeFirst();
             }
         }
-        trace |= shape == LineShape.FRAME
+        isConfirmedTrace |= shape == LineShape.FRAME
                 || shape == LineShape.TRACEBACK
                 || shape == LineShape.GROUP
                 || shape == LineShape.CAUSE
                 || shape == LineShape.GOROUTINE;
         state = next;
-        lines++;
-        rule = rule.isEmpty() ? lineRule : rule;
-        lastTime = line.line().at();
+        lineCount++;
+        ruleName = ruleName.isEmpty() ? lineRule : ruleName;
+        lastTimestamp = line.line().timestamp();
     }
 
     /** Returns whether this may be a stack trace, which can resume after unrelated lines. */
-    boolean isTrace() {
-        return state != TraceState.PLAIN || (level.compareTo(Level.WARNING) >= 0 && mayBeginTrace());
+    boolean mayBeTrace() {
+        return state != TraceState.PLAIN || (level.compareTo(LineLevel.WARNING) >= 0 && mayBeginTrace());
     }
 
     /** Returns whether a line of this shape can resume the entry after unrelated lines. */
@@ -117,7 +117,7 @@ final class OpenEntry {
 
     /** Returns whether this is a single line that names an exception, so that frames may follow. */
     boolean mayBeginTrace() {
-        return lines == 1 && LineShape.namesException(first.line().text());
+        return lineCount == 1 && LineShape.namesException(firstLine.line().text());
     }
 
     /** Returns whether the entry has only ordinary lines. */
@@ -126,8 +126,8 @@ final class OpenEntry {
     }
 
     /** Returns whether the line with the exception or panic message is still missing. */
-    boolean isUnfinished() {
-        return state.isUnfinished();
+    boolean isAwaitingException() {
+        return state.isAwaitingException();
     }
 
     boolean isEmitted() {
@@ -135,17 +135,17 @@ final class OpenEntry {
     }
 
     /** Returns the sequence number of the first line. */
-    long sequence() {
-        return first.place();
+    long firstSequence() {
+        return firstLine.sequence();
     }
 
     /** Returns the timestamp of the last line. */
-    long lastTime() {
-        return lastTime;
+    long lastTimestamp() {
+        return lastTimestamp;
     }
 
-    boolean has(Predicate<StoredLine> wanted) {
-        return wanted.test(first) || keyLines.stream().anyMatch(wanted);
+    boolean anyLineMatches(Predicate<StoredLine> condition) {
+        return condition.test(firstLine) || keyLines.stream().anyMatch(condition);
     }
 
     /**
@@ -153,26 +153,26 @@ final class OpenEntry {
      *
      * @param recent the context for a single-line entry: the most recent lines, up to that line
      */
-    void emit(List<StoredLine> recent, Consumer<Entry> out) {
+    void emit(List<StoredLine> recent, Consumer<LogicalEntry> out) {
         emitted = true;
         // A later exception line must not join this traceback.
         state = state == TraceState.PYTHON_LINE ? TraceState.PYTHON_END : state;
-        if (!trace && !keyLines.isEmpty()) {
+        if (!isConfirmedTrace && !keyLines.isEmpty()) {
             // No frames followed the exception's name, so these are two separate errors.
-            out.accept(new Entry(first, List.of(first), 1, level, false, rule));
-            StoredLine other = keyLines.getFirst();
-            out.accept(new Entry(
-                    other, List.of(first, other), lines - 1, other.line().level(), false, rule));
+            out.accept(new LogicalEntry(firstLine, List.of(firstLine), 1, level, false, ruleName));
+            StoredLine exceptionLine = keyLines.getFirst();
+            out.accept(new LogicalEntry(
+                    exceptionLine, List.of(firstLine, exceptionLine), lineCount - 1, exceptionLine.line().level(), false, ruleName));
             return;
         }
-        StoredLine main = keyLines.isEmpty() ? first : keyLines.getLast();
-        Level worst = trace && level.compareTo(Level.WARNING) < 0 ? Level.ERROR : level;
-        out.accept(new Entry(main, lines == 1 ? recent : shown(), lines, worst, trace, rule));
+        StoredLine mainLine = keyLines.isEmpty() ? firstLine : keyLines.getLast();
+        LineLevel entryLevel = isConfirmedTrace && level.compareTo(LineLevel.WARNING) < 0 ? LineLevel.ERROR : level;
+        out.accept(new LogicalEntry(mainLine, lineCount == 1 ? recent : shownLines(), lineCount, entryLevel, isConfirmedTrace, ruleName));
     }
 
-    private List<StoredLine> shown() {
-        List<StoredLine> shown = new ArrayList<>(MAX_SHOWN);
-        shown.add(first);
+    private List<StoredLine> shownLines() {
+        List<StoredLine> shown = new ArrayList<>(MAX_SHOWN_LINES);
+        shown.add(firstLine);
         shown.addAll(keyLines);
         return shown;
     }

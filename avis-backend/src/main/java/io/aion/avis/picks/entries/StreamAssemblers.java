@@ -17,31 +17,31 @@ import java.util.function.Predicate;
 public final class StreamAssemblers {
 
     /** After a stream has paused this long, its open entries are emitted, except for incomplete stack traces. */
-    private static final long PAUSE_MILLIS = 500;
+    private static final long SHORT_PAUSE_MILLIS = 500;
     /** After a stream has paused this long, even an incomplete stack trace is emitted. */
     private static final long LONG_PAUSE_MILLIS = 10_000;
 
-    private final Consumer<Entry> out;
-    /** The streams by {@link #key}, in access order, so that the least recently used stream comes first. */
-    private final Map<Integer, Output> streams = new LinkedHashMap<>(16, 0.75f, true);
+    private final Consumer<LogicalEntry> out;
+    /** The streams by {@link #streamKey}, in access order, so that the least recently used stream comes first. */
+    private final Map<Integer, StreamState> streams = new LinkedHashMap<>(16, 0.75f, true);
 
-    private static final class Output {
+    private static final class StreamState {
         private final EntryAssembler assembler;
-        private long lastLineAt;
+        private long lastLineMillis;
 
-        Output(EntryAssembler assembler) {
+        StreamState(EntryAssembler assembler) {
             this.assembler = assembler;
         }
     }
 
     /** Creates an instance that passes each complete entry to {@code out}. */
-    public StreamAssemblers(Consumer<Entry> out) {
+    public StreamAssemblers(Consumer<LogicalEntry> out) {
         this.out = out;
     }
 
     /** Returns a key for a line's instance and stream. The two low bits hold the stream. */
-    public static int key(StoredLine line) {
-        return line.line().number() << 2 | line.line().output().ordinal();
+    public static int streamKey(StoredLine line) {
+        return line.line().instanceNumber() << 2 | line.line().stream().ordinal();
     }
 
     /**
@@ -52,60 +52,60 @@ public final class StreamAssemblers {
      * @param maxStreams the maximum number of streams; beyond it, the least recently used one is closed
      */
     public void add(StoredLine line, String rule, long now, int maxStreams) {
-        Output output = streams.get(key(line));
-        if (output == null) {
-            for (Iterator<Output> oldest = streams.values().iterator(); streams.size() >= maxStreams; oldest.remove()) {
-                oldest.next().assembler.flush();
+        StreamState stream = streams.get(streamKey(line));
+        if (stream == null) {
+            for (Iterator<StreamState> iterator = streams.values().iterator(); streams.size() >= maxStreams; iterator.remove()) {
+                iterator.next().assembler.flush();
             }
-            output = new Output(new EntryAssembler(out));
-            streams.put(key(line), output);
+            stream = new StreamState(new EntryAssembler(out));
+            streams.put(streamKey(line), stream);
         }
-        output.lastLineAt = now;
-        output.assembler.add(line, rule);
+        stream.lastLineMillis = now;
+        stream.assembler.add(line, rule);
     }
 
     /** Emits the open entries of streams that have paused. */
-    public void pause(long now) {
-        for (Output output : streams.values()) {
-            if (now - output.lastLineAt >= PAUSE_MILLIS) {
-                output.assembler.pause(now - output.lastLineAt >= LONG_PAUSE_MILLIS);
+    public void emitPaused(long now) {
+        for (StreamState stream : streams.values()) {
+            if (now - stream.lastLineMillis >= SHORT_PAUSE_MILLIS) {
+                stream.assembler.onPause(now - stream.lastLineMillis >= LONG_PAUSE_MILLIS);
             }
         }
     }
 
     /** Closes the open entry of this line's stream. */
     public void flush(StoredLine line) {
-        Output output = streams.get(key(line));
-        if (output != null) {
-            output.assembler.flush();
+        StreamState stream = streams.get(streamKey(line));
+        if (stream != null) {
+            stream.assembler.flush();
         }
     }
 
     /** Closes all open entries. */
     public void flush() {
-        streams.values().forEach(output -> output.assembler.flush());
+        streams.values().forEach(stream -> stream.assembler.flush());
     }
 
     /** Drops the matching lines, and the open entries that depend on them. */
     public void erase(Predicate<LogLine> isErased) {
-        streams.values().forEach(output -> output.assembler.erase(line -> isErased.test(line.line())));
+        streams.values().forEach(stream -> stream.assembler.erase(line -> isErased.test(line.line())));
     }
 
     /** Returns, by stream key, the sequence number of the first line that has not been emitted. */
-    public Map<Integer, Long> firstPending() {
-        Map<Integer, Long> waiting = new HashMap<>();
-        streams.forEach((key, output) -> {
-            if (output.assembler.firstPending() > 0) {
-                waiting.put(key, output.assembler.firstPending());
+    public Map<Integer, Long> firstPendingSequences() {
+        Map<Integer, Long> sequences = new HashMap<>();
+        streams.forEach((key, stream) -> {
+            if (stream.assembler.firstPendingSequence() > 0) {
+                sequences.put(key, stream.assembler.firstPendingSequence());
             }
         });
-        return waiting;
+        return sequences;
     }
 
     /** Returns the last lines of the most recently active stream. */
-    public List<StoredLine> recent() {
+    public List<StoredLine> recentLines() {
         return streams.isEmpty()
                 ? List.of()
-                : List.copyOf(streams.values()).getLast().assembler.recent();
+                : List.copyOf(streams.values()).getLast().assembler.recentLines();
     }
 }

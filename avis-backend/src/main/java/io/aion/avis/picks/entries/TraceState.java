@@ -50,10 +50,10 @@ enum TraceState {
     /**
      * Returns the state after another line, or {@link #NONE} if the line does not continue the entry.
      *
-     * @param message whether the entry is a single error or warning line that has not been emitted, so a trace may
+     * @param isSingleError whether the entry is a single error or warning line that has not been emitted, so a trace may
      *     follow it
      */
-    TraceState next(LineShape shape, boolean message) {
+    TraceState next(LineShape shape, boolean isSingleError) {
         // Node.js prints a source excerpt after the location, and Rust prints its message. Either can have any shape.
         if (this == PLACE) {
             return SOURCE;
@@ -71,10 +71,10 @@ enum TraceState {
                         : this == PYTHON || this == CHAINED || this == GO || this == RUST || this == SOURCE
                                 ? this
                                 : FRAMES;
-            case CAUSE -> this == PLAIN && !message ? NONE : FRAMES;
+            case CAUSE -> this == PLAIN && !isSingleError ? NONE : FRAMES;
             case CHAIN -> this == PYTHON_END || this == PYTHON_LINE || this == GROUP ? CHAINED : NONE;
-            case TRACEBACK -> this == CHAINED || (this == PLAIN && message) ? PYTHON : NONE;
-            case GROUP -> this == CHAINED || (this == PLAIN && message) ? GROUP : NONE;
+            case TRACEBACK -> this == CHAINED || (this == PLAIN && isSingleError) ? PYTHON : NONE;
+            case GROUP -> this == CHAINED || (this == PLAIN && isSingleError) ? GROUP : NONE;
             case RUST_NOTE -> this == RUST ? RUST : NONE;
             case RUST_PANIC, RUST_PANIC_WITH_MESSAGE -> NONE;
             // An exception's name ends a Python traceback. After a source excerpt or an error message, it precedes the
@@ -82,12 +82,12 @@ enum TraceState {
             case HEADLINE ->
                 this == PYTHON || this == PYTHON_LINE
                         ? PYTHON_END
-                        : this == SOURCE || (this == PLAIN && message) ? HEADLINE : NONE;
+                        : this == SOURCE || (this == PLAIN && isSingleError) ? HEADLINE : NONE;
             case DOTTED -> this == PYTHON ? PYTHON_END : NONE;
             case GOROUTINE -> GO;
-            case GO_CALL -> this == GO ? GO : endOfPython();
-            case NODE_VERSION -> this == HEADLINE || this == FRAMES || this == SOURCE ? this : endOfPython();
-            case PANIC, SOURCE, OTHER -> endOfPython();
+            case GO_CALL -> this == GO ? GO : presumePythonException();
+            case NODE_VERSION -> this == HEADLINE || this == FRAMES || this == SOURCE ? this : presumePythonException();
+            case PANIC, SOURCE, OTHER -> presumePythonException();
         };
     }
 
@@ -95,7 +95,7 @@ enum TraceState {
      * Handles an unindented line of no particular shape. In a Python traceback, such a line is presumably the
      * exception. In any other state, it does not continue the entry.
      */
-    private TraceState endOfPython() {
+    private TraceState presumePythonException() {
         return this == PYTHON ? PYTHON_LINE : NONE;
     }
 
@@ -105,7 +105,7 @@ enum TraceState {
     }
 
     /** Returns whether the line with the exception or panic message is still missing. */
-    boolean isUnfinished() {
+    boolean isAwaitingException() {
         return this == PYTHON || this == CHAINED || this == PLACE || this == SOURCE || this == RUST_PLACE;
     }
 }

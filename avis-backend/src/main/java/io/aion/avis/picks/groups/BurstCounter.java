@@ -15,7 +15,7 @@ public record BurstCounter(long window, int count, double most, int windows) {
 
     private static final long WINDOW_MILLIS = 300_000;
     /** The decay per active window. For a continuous event, the peak halves in two and a half days. */
-    private static final double DECAY = 0.999;
+    private static final double PEAK_DECAY = 0.999;
     /** The number of active windows needed for a baseline. */
     private static final int BASELINE_WINDOWS = 6;
     /** A burst has at least this many times the peak's events. A restart or a busy hour stays below this factor. */
@@ -23,10 +23,10 @@ public record BurstCounter(long window, int count, double most, int windows) {
 
     /** Returns the state after one more event at {@code now}, in epoch milliseconds. */
     public BurstCounter increment(long now) {
-        long current = now / WINDOW_MILLIS;
-        return current == window
+        long currentWindow = now / WINDOW_MILLIS;
+        return currentWindow == window
                 ? new BurstCounter(window, count + 1, most, windows)
-                : new BurstCounter(current, 1, Math.max(count, most * DECAY), windows + (count > 0 ? 1 : 0));
+                : new BurstCounter(currentWindow, 1, Math.max(count, most * PEAK_DECAY), windows + (count > 0 ? 1 : 0));
     }
 
     /** Returns whether enough windows were active to form a baseline. */
@@ -39,7 +39,7 @@ public record BurstCounter(long window, int count, double most, int windows) {
      *
      * @param minCount the minimum count for a burst
      */
-    public int factor(int minCount) {
+    public int burstFactor(int minCount) {
         return isLearned() && count >= minCount && count >= BURST_FACTOR * most ? (int) (count / Math.max(1, most)) : 0;
     }
 }

@@ -12,120 +12,120 @@ public final class CountHistory {
 
     private static final long UNIT_MILLIS = 15_000;
     /**
-     * This and the following durations are in units of 15 s. {@link #DAY} is 25 hours, so that the whole last day keeps
+     * This and the following durations are in units of 15 s. {@link #DAY_UNITS} is 25 hours, so that the whole last day keeps
      * its 10-minute buckets.
      */
-    private static final int HALF_HOUR = 120;
+    private static final int HALF_HOUR_UNITS = 120;
 
-    private static final int DAY = 6_000;
-    private static final int MONTH = 172_800;
-    private static final int TEN_MINUTES = 40;
-    private static final int HALF_DAY = 2_880;
+    private static final int DAY_UNITS = 6_000;
+    private static final int MONTH_UNITS = 172_800;
+    private static final int TEN_MINUTES_UNITS = 40;
+    private static final int HALF_DAY_UNITS = 2_880;
 
     /** The start of each bucket, in units of 15 s since the epoch, ascending. */
-    private int[] starts;
+    private int[] bucketStarts;
 
     private int[] counts;
-    private int size;
-    private long last;
+    private int bucketCount;
+    private long lastEventTime;
 
     /** Creates an empty history. */
     public CountHistory() {
-        starts = new int[2];
+        bucketStarts = new int[2];
         counts = new int[2];
     }
 
-    /** Restores a history from {@link #packed()} and {@link #last()}. */
-    public CountHistory(int[] packed, long last) {
-        this.size = packed.length / 2;
-        this.starts = new int[size + 2];
-        this.counts = new int[size + 2];
-        this.last = last;
-        int begin = 0;
-        for (int i = 0; i < size; i++) {
-            begin += packed[2 * i];
-            starts[i] = begin;
-            counts[i] = packed[2 * i + 1];
+    /** Restores a history from {@link #encode()} and {@link #lastEventTime()}. */
+    public CountHistory(int[] encoded, long lastEventTime) {
+        this.bucketCount = encoded.length / 2;
+        this.bucketStarts = new int[bucketCount + 2];
+        this.counts = new int[bucketCount + 2];
+        this.lastEventTime = lastEventTime;
+        int start = 0;
+        for (int i = 0; i < bucketCount; i++) {
+            start += encoded[2 * i];
+            bucketStarts[i] = start;
+            counts[i] = encoded[2 * i + 1];
         }
     }
 
     /** Encodes each bucket as a pair: its distance from the previous bucket, and its count. */
-    public int[] packed() {
-        int[] packed = new int[2 * size];
-        int before = 0;
-        for (int i = 0; i < size; i++) {
-            packed[2 * i] = starts[i] - before;
-            packed[2 * i + 1] = counts[i];
-            before = starts[i];
+    public int[] encode() {
+        int[] encoded = new int[2 * bucketCount];
+        int previousStart = 0;
+        for (int i = 0; i < bucketCount; i++) {
+            encoded[2 * i] = bucketStarts[i] - previousStart;
+            encoded[2 * i + 1] = counts[i];
+            previousStart = bucketStarts[i];
         }
-        return packed;
+        return encoded;
     }
 
     /** Returns the time of the last event, in epoch milliseconds. */
-    public long last() {
-        return last;
+    public long lastEventTime() {
+        return lastEventTime;
     }
 
     /** Adds a number of events at the time {@code now}, in epoch milliseconds. */
     public void add(int count, long now) {
-        int begin = (int) (now / UNIT_MILLIS);
-        while (size > 0 && starts[size - 1] - begin > HALF_HOUR) {
+        int start = (int) (now / UNIT_MILLIS);
+        while (bucketCount > 0 && bucketStarts[bucketCount - 1] - start > HALF_HOUR_UNITS) {
             // Drop buckets in the future, which were written while the clock was ahead.
-            size--;
+            bucketCount--;
         }
-        last = now;
-        if (size > 0 && starts[size - 1] >= begin) {
-            counts[size - 1] += count;
+        lastEventTime = now;
+        if (bucketCount > 0 && bucketStarts[bucketCount - 1] >= start) {
+            counts[bucketCount - 1] += count;
             return;
         }
-        compact(begin);
-        if (size == starts.length) {
-            starts = Arrays.copyOf(starts, size + size / 2 + 2);
-            counts = Arrays.copyOf(counts, starts.length);
+        compact(start);
+        if (bucketCount == bucketStarts.length) {
+            bucketStarts = Arrays.copyOf(bucketStarts, bucketCount + bucketCount / 2 + 2);
+            counts = Arrays.copyOf(counts, bucketStarts.length);
         }
-        starts[size] = begin;
-        counts[size++] = count;
+        bucketStarts[bucketCount] = start;
+        counts[bucketCount++] = count;
     }
 
     /** Returns the sum of both histories. */
     CountHistory plus(CountHistory other) {
         TreeMap<Integer, Integer> sums = new TreeMap<>();
-        for (CountHistory one : List.of(this, other)) {
-            for (int i = 0; i < one.size; i++) {
-                sums.merge(one.starts[i], one.counts[i], Integer::sum);
+        for (CountHistory history : List.of(this, other)) {
+            for (int i = 0; i < history.bucketCount; i++) {
+                sums.merge(history.bucketStarts[i], history.counts[i], Integer::sum);
             }
         }
-        CountHistory both = new CountHistory();
-        both.starts = sums.keySet().stream().mapToInt(Integer::intValue).toArray();
-        both.counts = sums.values().stream().mapToInt(Integer::intValue).toArray();
-        both.size = sums.size();
-        both.last = Math.max(last, other.last);
-        return both;
+        CountHistory sum = new CountHistory();
+        sum.bucketStarts = sums.keySet().stream().mapToInt(Integer::intValue).toArray();
+        sum.counts = sums.values().stream().mapToInt(Integer::intValue).toArray();
+        sum.bucketCount = sums.size();
+        sum.lastEventTime = Math.max(lastEventTime, other.lastEventTime);
+        return sum;
     }
 
     /** Returns the width of a bucket of the given age, both in units of 15 s. */
-    private static int width(int age) {
-        return age <= HALF_HOUR ? 1 : age <= DAY ? TEN_MINUTES : HALF_DAY;
+    private static int bucketWidth(int age) {
+        return age <= HALF_HOUR_UNITS ? 1 : age <= DAY_UNITS ? TEN_MINUTES_UNITS : HALF_DAY_UNITS;
     }
 
     /** Merges old buckets into wider ones, and drops expired buckets. */
-    private void compact(int now) {
-        int kept = 0;
-        for (int i = 0; i < size; i++) {
-            int age = now - starts[i];
-            if (age > MONTH) {
+    private void compact(int nowUnits) {
+        int keptCount = 0;
+        for (int i = 0; i < bucketCount; i++) {
+            int age = nowUnits - bucketStarts[i];
+            if (age > MONTH_UNITS) {
                 continue;
             }
             // Round the start down to a multiple of the bucket's new width.
-            int begin = starts[i] / width(age) * width(age);
-            if (kept > 0 && begin <= starts[kept - 1]) {
-                counts[kept - 1] += counts[i];
+            int begin = bucketStarts[i] / bucketWidth(age) * bucketWidth(age);
+            if (keptCount > 0 && begin <= bucketStarts[keptCount - 1]) {
+                counts[keptCount - 1] += counts[i];
             } else {
-                starts[kept] = begin;
-                counts[kept++] = counts[i];
+                bucketStarts[keptCount] = begin;
+                counts[keptCount++] = counts[i];
             }
         }
-        size = kept;
+        bucketCount = keptCount;
     }
 
     /**
@@ -133,37 +133,37 @@ public final class CountHistory {
      *
      * @param from the start, in epoch milliseconds
      * @param to the end (exclusive)
-     * @param parts the number of equally wide intervals
+     * @param intervalCount the number of equally wide intervals
      */
-    public int[] histogram(long from, long to, int parts) {
-        int[] all = new int[parts];
-        for (int i = 0; i < size; i++) {
-            long begin = starts[i] * UNIT_MILLIS;
-            long end = begin + width(starts[size - 1] - starts[i]) * UNIT_MILLIS;
+    public int[] histogram(long from, long to, int intervalCount) {
+        int[] histogram = new int[intervalCount];
+        for (int i = 0; i < bucketCount; i++) {
+            long begin = bucketStarts[i] * UNIT_MILLIS;
+            long end = begin + bucketWidth(bucketStarts[bucketCount - 1] - bucketStarts[i]) * UNIT_MILLIS;
             // A bucket ends no later than the next one starts. The last bucket ends just after the last event.
-            if (i < size - 1) {
-                end = Math.min(end, starts[i + 1] * UNIT_MILLIS);
+            if (i < bucketCount - 1) {
+                end = Math.min(end, bucketStarts[i + 1] * UNIT_MILLIS);
             } else {
-                end = Math.clamp(last + 1, begin + 1, end);
+                end = Math.clamp(lastEventTime + 1, begin + 1, end);
             }
-            spread(counts[i], begin, end, from, to, all);
+            distribute(counts[i], begin, end, from, to, histogram);
         }
-        return all;
+        return histogram;
     }
 
     /** Distributes a bucket's count evenly over the intervals that it overlaps, without rounding losses. */
-    private static void spread(long count, long begin, long end, long from, long to, int[] parts) {
-        long at = Math.max(begin, from);
-        long assigned = at > begin ? count * (at - begin) / (end - begin) : 0;
-        while (at < Math.min(end, to)) {
-            int part = (int) ((at - from) * parts.length / (to - from));
+    private static void distribute(long count, long begin, long end, long from, long to, int[] histogram) {
+        long position = Math.max(begin, from);
+        long assigned = position > begin ? count * (position - begin) / (end - begin) : 0;
+        while (position < Math.min(end, to)) {
+            int interval = (int) ((position - from) * histogram.length / (to - from));
             // The end of this interval, rounded up.
-            long next = from + ((part + 1) * (to - from) + parts.length - 1) / parts.length;
-            next = Math.min(next, Math.min(end, to));
-            long sum = count * (next - begin) / (end - begin);
-            parts[part] += (int) (sum - assigned);
-            assigned = sum;
-            at = next;
+            long intervalEnd = from + ((interval + 1) * (to - from) + histogram.length - 1) / histogram.length;
+            intervalEnd = Math.min(intervalEnd, Math.min(end, to));
+            long cumulative = count * (intervalEnd - begin) / (end - begin);
+            histogram[interval] += (int) (cumulative - assigned);
+            assigned = cumulative;
+            position = intervalEnd;
         }
     }
 }

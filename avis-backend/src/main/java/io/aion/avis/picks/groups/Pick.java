@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     line
  */
 public record Pick(
-        Severity severity,
-        Reason reason,
+        PickSeverity severity,
+        PickReason reason,
         List<Integer> numbers,
         long first,
         long last,
@@ -37,15 +37,15 @@ public record Pick(
         Map<String, Line> lines) {
 
     /** The maximum number of instances to list. */
-    private static final int MAX_NUMBERS = 100;
+    private static final int MAX_INSTANCES = 100;
 
     /**
      * Accepts {@code null} for {@code numbers}, {@code ruledBy} and {@code lines}, which earlier releases did not
      * store.
      */
     public Pick(
-            Severity severity,
-            Reason reason,
+            PickSeverity severity,
+            PickReason reason,
             @Nullable List<Integer> numbers,
             long first,
             long last,
@@ -80,20 +80,20 @@ public record Pick(
 
     /** Merges this pick with a later occurrence. */
     Pick merge(Pick later) {
-        boolean stronger = yieldsTo(later);
-        Map<String, Line> both = new HashMap<>(lines);
-        both.putAll(later.lines);
+        boolean useLaterReason = isSupersededBy(later);
+        Map<String, Line> mergedLines = new HashMap<>(lines);
+        mergedLines.putAll(later.lines);
         return new Pick(
-                stronger ? later.severity : severity,
-                stronger ? later.reason : reason,
-                numbers.containsAll(later.numbers) ? numbers : numbersOf(Stream.of(this, later)),
+                useLaterReason ? later.severity : severity,
+                useLaterReason ? later.reason : reason,
+                numbers.containsAll(later.numbers) ? numbers : instanceNumbersOf(Stream.of(this, later)),
                 Math.min(first, later.first),
                 Math.max(last, later.last),
                 later.text,
                 later.context,
-                later.handOn.isEmpty() ? handOn : joined(Stream.concat(handOn.lines(), later.handOn.lines())),
+                later.handOn.isEmpty() ? handOn : joinRuleNames(Stream.concat(handOn.lines(), later.handOn.lines())),
                 later.ruledBy.isEmpty() ? ruledBy : later.ruledBy,
-                both);
+                mergedLines);
     }
 
     /**
@@ -101,23 +101,23 @@ public record Pick(
      * codes the later occurrence wins, unless it comes from another, less severe rule. Both enums list their most
      * important constant first, so a lower value is more important.
      */
-    private boolean yieldsTo(Pick later) {
+    private boolean isSupersededBy(Pick later) {
         int order = later.reason.code().compareTo(reason.code());
         boolean sameRule = Objects.equals(
-                later.reason.values().get(Reason.RULE), reason.values().get(Reason.RULE));
+                later.reason.values().get(PickReason.RULE_KEY), reason.values().get(PickReason.RULE_KEY));
         return order < 0 || (order == 0 && (sameRule || later.severity.compareTo(severity) <= 0));
     }
 
-    private static String joined(Stream<String> names) {
+    private static String joinRuleNames(Stream<String> names) {
         return names.distinct().collect(Collectors.joining("\n"));
     }
 
     /** Returns the distinct instance numbers of the picks, in ascending order. */
-    public static List<Integer> numbersOf(Stream<Pick> picks) {
+    public static List<Integer> instanceNumbersOf(Stream<Pick> picks) {
         return picks.flatMap(pick -> pick.numbers.stream())
                 .distinct()
                 .sorted()
-                .limit(MAX_NUMBERS)
+                .limit(MAX_INSTANCES)
                 .toList();
     }
 
@@ -134,16 +134,16 @@ public record Pick(
 
     /** Returns a copy in which this rule's notification is no longer pending. */
     Pick withoutPending(String rule) {
-        Map<String, Line> others = new HashMap<>(lines);
-        others.remove(rule);
-        String names = joined(handOn.lines().filter(name -> !name.equals(rule)));
-        return new Pick(severity, reason, numbers, first, last, text, context, names, ruledBy, others);
+        Map<String, Line> remainingLines = new HashMap<>(lines);
+        remainingLines.remove(rule);
+        String names = joinRuleNames(handOn.lines().filter(name -> !name.equals(rule)));
+        return new Pick(severity, reason, numbers, first, last, text, context, names, ruledBy, remainingLines);
     }
 
     /** Returns a copy for a rule's notification, with that rule's severity, reason and matched line. */
-    public Pick forRule(String rule, Severity level, Reason why) {
+    public Pick forRule(String rule, PickSeverity ruleSeverity, PickReason ruleReason) {
         Line line = lines.getOrDefault(rule, new Line(text, context));
-        return new Pick(level, why, numbers, first, last, line.text(), line.context(), handOn, ruledBy, lines);
+        return new Pick(ruleSeverity, ruleReason, numbers, first, last, line.text(), line.context(), handOn, ruledBy, lines);
     }
 
     /** Returns all context lines, including those kept for pending notifications. */

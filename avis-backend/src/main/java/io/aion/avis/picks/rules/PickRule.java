@@ -1,12 +1,12 @@
 package io.aion.avis.picks.rules;
 
 import com.google.re2j.Pattern;
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.VisibleText;
-import io.aion.avis.picks.entries.Field;
+import io.aion.avis.picks.entries.LineFields;
 import io.aion.avis.picks.entries.LineMessage;
-import io.aion.avis.picks.groups.Severity;
+import io.aion.avis.picks.groups.PickSeverity;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,14 +14,14 @@ import java.util.Optional;
  * A rule of {@code avis-rules.yml}. It creates or suppresses picks: entries in the list of important log lines.
  *
  * @param name the unique name, which is shown to users
- * @param line the rule's line number in the file
- * @param from the service whose lines it checks, or empty for all
+ * @param lineNumber the rule's line number in the file
+ * @param sourceService the service whose lines it checks, or empty for all
  * @param level the minimum level
  * @param pattern the pattern that a line must contain, if any
  * @param fields the patterns that fields of the line must match
  * @param times the number of matching lines that together cause a pick
- * @param within the period within which that many lines must match
- * @param silence the time without a matching line after which the rule creates a pick, or 0 if it does not check for
+ * @param windowMillis the period within which that many lines must match
+ * @param silenceMillis the time without a matching line after which the rule creates a pick, or 0 if it does not check for
  *     silence
  * @param severity the pick's severity, or empty if the rule suppresses picks
  * @param reason the user's explanation
@@ -29,20 +29,20 @@ import java.util.Optional;
  */
 public record PickRule(
         String name,
-        int line,
-        String from,
-        Level level,
+        int lineNumber,
+        String sourceService,
+        LineLevel level,
         Optional<Pattern> pattern,
         Map<String, Pattern> fields,
         int times,
-        long within,
-        long silence,
-        Optional<Severity> severity,
+        long windowMillis,
+        long silenceMillis,
+        Optional<PickSeverity> severity,
         String reason,
         Target target) {
 
     /** The number of leading characters of a line to match against. */
-    private static final int MATCHED_CHARS = 2_000;
+    private static final int MAX_MATCHED_CHARS = 2_000;
 
     /**
      * The recipients of a rule's notifications. The address and the token may contain references to secrets.
@@ -53,7 +53,7 @@ public record PickRule(
      */
     public record Target(String webhook, String token, String service) {
         /** Returns whether there is no recipient. */
-        public boolean isNobody() {
+        public boolean isEmpty() {
             return webhook.isEmpty() && service.isEmpty();
         }
     }
@@ -62,25 +62,25 @@ public record PickRule(
      * Returns the key for the rule's counters. The key includes the name, level, pattern and fields, so changing one of
      * them resets the counters.
      */
-    String key() {
+    String counterKey() {
         return String.join(
                 "\n", name, level.name(), pattern.map(Pattern::pattern).orElse(""), fields.toString());
     }
 
-    public boolean isFor(String service) {
-        return from.isEmpty() || from.equals(service);
+    public boolean appliesTo(String service) {
+        return sourceService.isEmpty() || sourceService.equals(service);
     }
 
     /** Returns whether a line matches the level, pattern and fields. Does not check the service. */
     boolean matches(LogLine line) {
         return line.level().compareTo(level) >= 0
-                && VisibleText.rawOrVisible(LineMessage.cut(line.text(), MATCHED_CHARS), this::matchesText);
+                && VisibleText.matchesRawOrVisible(LineMessage.truncate(line.text(), MAX_MATCHED_CHARS), this::matchesText);
     }
 
     private boolean matchesText(String text) {
-        return pattern.map(one -> one.matcher(text).find()).orElse(true)
+        return pattern.map(regex -> regex.matcher(text).find()).orElse(true)
                 && fields.entrySet().stream()
-                        .allMatch(field -> Field.find(text, field.getKey())
+                        .allMatch(field -> LineFields.find(text, field.getKey())
                                 .filter(value -> field.getValue().matches(value))
                                 .isPresent());
     }

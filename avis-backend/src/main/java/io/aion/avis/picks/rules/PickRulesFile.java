@@ -6,8 +6,8 @@ import static io.aion.services.shape.Values.text;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.aion.avis.logs.lines.Level;
-import io.aion.avis.picks.groups.Severity;
+import io.aion.avis.logs.lines.LineLevel;
+import io.aion.avis.picks.groups.PickSeverity;
 import io.aion.services.Fault;
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
@@ -36,48 +36,48 @@ import java.util.Set;
 /** Parses and validates {@code avis-rules.yml}, whose rules select important log lines (picks). */
 public final class PickRulesFile {
 
-    public static final String NAME = "avis-rules.yml";
+    public static final String FILE_NAME = "avis-rules.yml";
 
     /** More rules than this would be hard to maintain. */
     private static final int MAX_RULES = 50;
 
     private static final int MAX_FIELDS = 20;
-    private static final int MAX_PATTERN = 300;
+    private static final int MAX_PATTERN_LENGTH = 300;
     /**
      * The maximum compiled size of a pattern. It is normally about the pattern's length, but {@code (a{100}){10}}
      * multiplies it.
      */
-    private static final int MAX_PROGRAM = 2_000;
+    private static final int MAX_COMPILED_SIZE = 2_000;
 
     /** A part of a URL that has at least this length may be a generated access token. */
-    private static final int TOKEN_LENGTH = 20;
+    private static final int MIN_TOKEN_LENGTH = 20;
 
-    private static final String SUPPRESS = "none";
+    private static final String SUPPRESSING_SEVERITY = "none";
 
     /**
      * The format of a name. Each {@code TextRule} takes a pattern, a maximum length, and a description and an example
      * for error messages.
      */
-    private static final Text LABEL =
+    private static final Text NAME_FORMAT =
             new Text(TextRule.of("[^\\u0000-\\u001F]*[^\\u0000-\\u0020]", 60, "a name", "no label"));
 
-    private static final Text FREE_TEXT =
+    private static final Text REASON_FORMAT =
             new Text(TextRule.of("[^\\u0000]+", 200, "a text", "the reader needs a restart"));
-    private static final Text PATTERN =
-            new Text(TextRule.of("[^\\u0000]+", MAX_PATTERN, "a regular expression", "'no label (for|in) [0-9]+ s'"));
-    private static final Text TIMES = new Text(TextRule.of(
+    private static final Text PATTERN_FORMAT =
+            new Text(TextRule.of("[^\\u0000]+", MAX_PATTERN_LENGTH, "a regular expression", "'no label (for|in) [0-9]+ s'"));
+    private static final Text TIMES_FORMAT = new Text(TextRule.of(
             "([2-9]|[1-9][0-9]{1,2}) in [0-9]{1,6}[smhd]", 16, "a number of lines in a length of time", "10 in 5m"));
-    private static final Text SERVICE = new Text(
+    private static final Text SERVICE_FORMAT = new Text(
             TextRule.of("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", 59, "the name of a microservice", "alarm"));
 
-    private static final String SECRET_REF = "\\$\\{secret:[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}}";
-    private static final Text WEBHOOK = new Text(TextRule.of(
-                    "https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/([A-Za-z0-9._~!$&'()*+,;=:@%/?-]|" + SECRET_REF + ")*)?",
+    private static final String SECRET_REF_REGEX = "\\$\\{secret:[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}}";
+    private static final Text WEBHOOK_FORMAT = new Text(TextRule.of(
+                    "https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/([A-Za-z0-9._~!$&'()*+,;=:@%/?-]|" + SECRET_REF_REGEX + ")*)?",
                     1_000,
                     "the address of a webhook",
                     "https://example.com/hooks/${secret:hook}")
-            .withReason(PickRulesFile::addressError));
-    private static final Text TOKEN = new Text(TextRule.of(SECRET_REF, 120, "the name of a secret", "'${secret:hook}'")
+            .withReason(PickRulesFile::credentialsError));
+    private static final Text TOKEN_FORMAT = new Text(TextRule.of(SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
             .withReason(text -> "must not stand in the file: write it to AION_HOME/secrets/hook"));
 
     /**
@@ -85,45 +85,45 @@ public final class PickRulesFile {
      * arguments are names that users may type by mistake. For those, the error message suggests this key. The final
      * {@code true} makes an unknown key an error.
      */
-    private static final Group RULE = new Group(
+    private static final Group RULE_SCHEMA = new Group(
             "a rule",
             List.of(
-                    Key.of("name", LABEL, "required", "shown with the pick", "id", "title"),
-                    Key.of("from", LABEL, "all", "service with the lines"),
+                    Key.of("name", NAME_FORMAT, "required", "shown with the pick", "id", "title"),
+                    Key.of("from", NAME_FORMAT, "all", "service with the lines"),
                     Key.of(
                             "level",
                             new Choice(List.of("debug", "info", "warning", "error")),
                             "any",
                             "this level and worse"),
-                    Key.of("pattern", PATTERN, "any", "what a line has in it", "regex", "match", "text"),
+                    Key.of("pattern", PATTERN_FORMAT, "any", "what a line has in it", "regex", "match", "text"),
                     Key.of(
                             "field",
                             new MapOf(
                                     TextRule.of("[^\\u0000-\\u0020\"=]+", 100, "the name of a field", "status"),
-                                    PATTERN,
+                                    PATTERN_FORMAT,
                                     MAX_FIELDS,
                                     "status: 5.."),
                             "any",
                             "what fields of the line are",
                             "fields"),
-                    Key.of("times", TIMES, "each line", "how many lines make a pick", "count"),
+                    Key.of("times", TIMES_FORMAT, "each line", "how many lines make a pick", "count"),
                     Key.of("silence", new Text(TimeSpans.RULE), "none", "time without such a line", "quiet", "missing"),
                     Key.of(
                             "severity",
-                            new Choice(List.of("error", "warning", "notice", SUPPRESS)),
+                            new Choice(List.of("error", "warning", "notice", SUPPRESSING_SEVERITY)),
                             "warning",
                             "how bad the pick is"),
-                    Key.of("reason", FREE_TEXT, "the name", "why it matters", "message", "description"),
-                    Key.of("webhook", WEBHOOK, "none", "address that gets the pick", "url"),
-                    Key.of("token", TOKEN, "none", "secret for the webhook"),
-                    Key.of("service", SERVICE, "none", "microservice that gets a kanban", "microservice")),
+                    Key.of("reason", REASON_FORMAT, "the name", "why it matters", "message", "description"),
+                    Key.of("webhook", WEBHOOK_FORMAT, "none", "address that gets the pick", "url"),
+                    Key.of("token", TOKEN_FORMAT, "none", "secret for the webhook"),
+                    Key.of("service", SERVICE_FORMAT, "none", "microservice that gets a kanban", "microservice")),
             true);
 
-    private static final Group FILE = new Group(
+    private static final Group FILE_SCHEMA = new Group(
             "the file",
             List.of(Key.of(
                     "rules",
-                    new ListOf(RULE, MAX_RULES, "- {name: no label, pattern: no label}"),
+                    new ListOf(RULE_SCHEMA, MAX_RULES, "- {name: no label, pattern: no label}"),
                     "none",
                     "what is picked",
                     "rule")),
@@ -136,27 +136,27 @@ public final class PickRulesFile {
      *
      * @param rules the rules, or empty if there is an error
      */
-    public record Parsed(Optional<List<PickRule>> rules, List<Fault> faults) {}
+    public record ParseResult(Optional<List<PickRule>> rules, List<Fault> faults) {}
 
     /** Parses the file's content. */
-    public static Parsed parse(byte[] content) {
-        YamlForm.Answer answer = YamlForm.read(content, NAME, FILE, PickRulesFile::check);
-        return new Parsed(
-                answer.fields()
+    public static ParseResult parse(byte[] content) {
+        YamlForm.Answer result = YamlForm.read(content, FILE_NAME, FILE_SCHEMA, PickRulesFile::validate);
+        return new ParseResult(
+                result.fields()
                         .map(file -> groups(file, "rules").stream()
-                                .map(PickRulesFile::rule)
+                                .map(PickRulesFile::toRule)
                                 .toList()),
-                answer.faults());
+                result.faults());
     }
 
     /** Returns an error for a URL with credentials before its host, and otherwise an empty string. */
-    private static String addressError(String text) {
+    private static String credentialsError(String text) {
         return text.contains("@") && text.indexOf('@') < (text + "/").indexOf('/', "https://".length())
                 ? "has a password: write it to AION_HOME/secrets and name it with the key 'token'"
                 : "";
     }
 
-    private static void check(Fields file, Faults faults) {
+    private static void validate(Fields file, Faults faults) {
         Set<String> names = new HashSet<>();
         for (Fields rule : groups(file, "rules")) {
             if (!has(rule, "name")) {
@@ -165,47 +165,47 @@ public final class PickRulesFile {
             text(rule, "name")
                     .filter(name -> !names.add(name))
                     .ifPresent(name -> faults.error(
-                            at(rule, "name"), "another rule is called '" + name + "' too", "give each its own name"));
-            text(rule, "pattern").ifPresent(pattern -> checkPattern(pattern, at(rule, "pattern"), faults));
-            fields(rule).forEach((name, pattern) -> checkPattern(pattern, at(rule, "field"), faults));
-            checkKeys(rule, faults);
+                            positionOf(rule, "name"), "another rule is called '" + name + "' too", "give each its own name"));
+            text(rule, "pattern").ifPresent(pattern -> checkPattern(pattern, positionOf(rule, "pattern"), faults));
+            fieldPatterns(rule).forEach((name, pattern) -> checkPattern(pattern, positionOf(rule, "field"), faults));
+            checkKeyCombinations(rule, faults);
         }
     }
 
     /** Returns whether a webhook address seems to contain a secret. Many providers put an access token into the URL. */
     private static boolean hasSecret(String address) {
-        String plain = address.replaceAll(SECRET_REF, "").replaceFirst("https?://[^/]*", "");
-        return Secrets.hides("webhook", plain)
-                || Arrays.stream(plain.split("[/?&=]"))
-                        .anyMatch(part -> part.length() >= TOKEN_LENGTH
+        String pathAndQuery = address.replaceAll(SECRET_REF_REGEX, "").replaceFirst("https?://[^/]*", "");
+        return Secrets.hides("webhook", pathAndQuery)
+                || Arrays.stream(pathAndQuery.split("[/?&=]"))
+                        .anyMatch(part -> part.length() >= MIN_TOKEN_LENGTH
                                 && part.matches(".*[0-9].*")
                                 && part.matches(".*[A-Za-z].*"));
     }
 
-    private static void checkKeys(Fields rule, Faults faults) {
+    private static void checkKeyCombinations(Fields rule, Faults faults) {
         if (List.of("from", "level", "pattern", "field").stream().noneMatch(key -> has(rule, key))) {
             faults.error(rule.at(), "the rule does not say which lines it is for", "add pattern, field, level or from");
         }
         if (has(rule, "silence") && !has(rule, "from")) {
-            faults.error(at(rule, "silence"), "'silence' needs 'from'", "say whose lines are missed");
+            faults.error(positionOf(rule, "silence"), "'silence' needs 'from'", "say whose lines are missed");
         }
         if (has(rule, "silence") && has(rule, "times")) {
-            faults.error(at(rule, "silence"), "the rule has both 'times' and 'silence'", "write a rule for each");
+            faults.error(positionOf(rule, "silence"), "the rule has both 'times' and 'silence'", "write a rule for each");
         }
         text(rule, "webhook")
                 .filter(PickRulesFile::hasSecret)
                 .ifPresent(address -> faults.error(
-                        at(rule, "webhook"),
+                        positionOf(rule, "webhook"),
                         "the address seems to hold a secret",
                         "write that part to AION_HOME/secrets/hook, and ${secret:hook} instead"));
         if (text(rule, "token").isPresent() && !has(rule, "webhook")) {
-            faults.error(at(rule, "token"), "'token' is for a webhook, and there is none", "add webhook");
+            faults.error(positionOf(rule, "token"), "'token' is for a webhook, and there is none", "add webhook");
         }
-        if (text(rule, "severity").filter(SUPPRESS::equals).isPresent()) {
+        if (text(rule, "severity").filter(SUPPRESSING_SEVERITY::equals).isPresent()) {
             for (String key : List.of("times", "silence", "webhook", "service")) {
                 if (has(rule, key)) {
                     faults.error(
-                            at(rule, key),
+                            positionOf(rule, key),
                             "with 'severity: none' nothing is picked, so '" + key + "' has no effect",
                             "remove one of them");
                 }
@@ -213,55 +213,55 @@ public final class PickRulesFile {
         }
     }
 
-    private static void checkPattern(String pattern, FilePosition at, Faults faults) {
+    private static void checkPattern(String pattern, FilePosition position, Faults faults) {
         try {
-            if (Pattern.compile(pattern).programSize() > MAX_PROGRAM) {
-                faults.error(at, "the regular expression repeats too much", "use smaller numbers in {}");
+            if (Pattern.compile(pattern).programSize() > MAX_COMPILED_SIZE) {
+                faults.error(position, "the regular expression repeats too much", "use smaller numbers in {}");
             }
         } catch (PatternSyntaxException e) {
             faults.error(
-                    at,
+                    position,
                     "the regular expression is wrong: " + e.getDescription() + " '" + e.getPattern() + "'",
                     "AION takes the syntax of RE2, which has no backreferences and no lookahead");
         }
     }
 
-    private static FilePosition at(Fields rule, String key) {
+    private static FilePosition positionOf(Fields rule, String key) {
         Field field = rule.fields().get(key);
         return field == null ? rule.at() : field.keyAt();
     }
 
-    private static Map<String, String> fields(Fields rule) {
-        Map<String, String> fields = new LinkedHashMap<>();
-        if (rule.fields().get("field") instanceof Field field && field.value() instanceof Fields named) {
-            named.fields().keySet().forEach(name -> text(named, name).ifPresent(value -> fields.put(name, value)));
+    private static Map<String, String> fieldPatterns(Fields rule) {
+        Map<String, String> patterns = new LinkedHashMap<>();
+        if (rule.fields().get("field") instanceof Field field && field.value() instanceof Fields mapping) {
+            mapping.fields().keySet().forEach(name -> text(mapping, name).ifPresent(value -> patterns.put(name, value)));
         }
-        return fields;
+        return patterns;
     }
 
-    private static PickRule rule(Fields fields) {
+    private static PickRule toRule(Fields fields) {
         Map<String, Pattern> patterns = new LinkedHashMap<>();
-        fields(fields).forEach((name, pattern) -> patterns.put(name, Pattern.compile(pattern)));
+        fieldPatterns(fields).forEach((name, pattern) -> patterns.put(name, Pattern.compile(pattern)));
         String name = text(fields, "name").orElse("");
         // Splits "10 in 5m" into the count and the window. By default, a single line causes a pick.
-        String[] times = text(fields, "times").orElse("1 in 1s").split(" in ", 2);
-        String severity = text(fields, "severity").orElse(Severity.WARNING.word());
+        String[] countAndWindow = text(fields, "times").orElse("1 in 1s").split(" in ", 2);
+        String severity = text(fields, "severity").orElse(PickSeverity.WARNING.apiName());
         return new PickRule(
                 name,
                 fields.at().line(),
                 text(fields, "from").orElse(""),
-                text(fields, "level").flatMap(Level::ofWord).orElse(Level.NONE),
+                text(fields, "level").flatMap(LineLevel::fromApiName).orElse(LineLevel.NONE),
                 text(fields, "pattern").map(Pattern::compile),
                 patterns,
-                Integer.parseInt(times[0]),
-                TimeSpans.read(times[1]).toMillis(),
+                Integer.parseInt(countAndWindow[0]),
+                TimeSpans.read(countAndWindow[1]).toMillis(),
                 text(fields, "silence")
                         .map(TimeSpans::read)
                         .map(Duration::toMillis)
                         .orElse(0L),
-                severity.equals(SUPPRESS)
+                severity.equals(SUPPRESSING_SEVERITY)
                         ? Optional.empty()
-                        : Optional.of(Severity.valueOf(severity.toUpperCase(Locale.ROOT))),
+                        : Optional.of(PickSeverity.valueOf(severity.toUpperCase(Locale.ROOT))),
                 text(fields, "reason").orElse(name),
                 new PickRule.Target(
                         text(fields, "webhook").orElse(""),

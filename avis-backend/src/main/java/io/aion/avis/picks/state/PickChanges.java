@@ -1,9 +1,9 @@
 package io.aion.avis.picks.state;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
-import io.aion.avis.picks.groups.Group;
+import io.aion.avis.logs.lines.StandardStream;
+import io.aion.avis.picks.groups.MessageGroup;
 import io.aion.avis.picks.groups.LineTokenizer;
 import io.aion.avis.picks.groups.Pick;
 import io.aion.avis.picks.state.Picks.PendingNotification;
@@ -27,13 +27,13 @@ import java.util.regex.Pattern;
 public final class PickChanges {
 
     /** Matches a group's id in the API: the hash of the service's name, a dash, and the group's number. */
-    private static final Pattern ID = Pattern.compile("([0-9a-f]{1,16})-([0-9]{1,9})");
+    private static final Pattern GROUP_ID = Pattern.compile("([0-9a-f]{1,16})-([0-9]{1,9})");
 
     /** The longest delay before a line is grouped. An incomplete stack trace is held back for this long. */
-    private static final long MAX_DELAY_MILLIS = 10_000;
+    private static final long MAX_GROUPING_DELAY_MILLIS = 10_000;
 
     private final Collection<ServicePicks> services;
-    private final int maxGroups;
+    private final int maxGroupsPerService;
 
     /** Rejects a change. The message is shown to the user. */
     public static final class InvalidPickChangeException extends Exception {
@@ -42,15 +42,15 @@ public final class PickChanges {
         }
     }
 
-    private record GroupRef(ServicePicks service, Group group) {}
+    private record GroupRef(ServicePicks service, MessageGroup group) {}
 
-    PickChanges(Collection<ServicePicks> services, int maxGroups) {
+    PickChanges(Collection<ServicePicks> services, int maxGroupsPerService) {
         this.services = services;
-        this.maxGroups = maxGroups;
+        this.maxGroupsPerService = maxGroupsPerService;
     }
 
     private Optional<GroupRef> find(String id) {
-        Matcher parts = ID.matcher(id);
+        Matcher parts = GROUP_ID.matcher(id);
         return parts.matches()
                 ? services.stream()
                         .filter(service -> service.id().equals(parts.group(1)))
@@ -62,31 +62,31 @@ public final class PickChanges {
     }
 
     /** Applies a change to a group and to all groups merged with it. Returns whether the group exists. */
-    private boolean change(String id, Consumer<Group> change) {
+    private boolean change(String id, Consumer<MessageGroup> change) {
         Optional<GroupRef> found = find(id);
         found.ifPresent(ref -> {
-            ref.service().groups().shownAs(ref.group().shownAs()).forEach(change);
+            ref.service().groups().displayedUnder(ref.group().displayId()).forEach(change);
             ref.service().setChanged(true);
         });
         return found.isPresent();
     }
 
     /** Sets or withdraws a pick's acknowledgement, and returns whether its group exists. */
-    public boolean acknowledge(String id, boolean seen) {
-        return change(id, group -> group.acknowledge(seen));
+    public boolean acknowledge(String id, boolean acknowledged) {
+        return change(id, group -> group.setAcknowledged(acknowledged));
     }
 
     /** Mutes a pick until a time in epoch milliseconds, or unmutes it for 0. Returns whether its group exists. */
     public boolean mute(String id, long until) {
-        return change(id, group -> group.mute(until));
+        return change(id, group -> group.muteUntil(until));
     }
 
     /** Marks a notification as delivered or abandoned, unless the rule has matched a newer line meanwhile. */
-    public void markNotified(PendingNotification due) {
-        find(due.pick().id()).ifPresent(ref -> {
+    public void markNotified(PendingNotification notification) {
+        find(notification.pick().id()).ifPresent(ref -> {
             Pick pick = ref.group().pick();
-            if (pick != null && Objects.equals(pick.lines().get(due.rule().name()), due.line())) {
-                ref.group().markNotified(due.rule().name());
+            if (pick != null && Objects.equals(pick.lines().get(notification.rule().name()), notification.line())) {
+                ref.group().markNotified(notification.rule().name());
                 ref.service().setChanged(true);
             }
         });
@@ -99,16 +99,16 @@ public final class PickChanges {
      *     to different services, or users have changed too many groups
      */
     public void merge(List<String> ids) throws InvalidPickChangeException {
-        List<GroupRef> all = ids.stream().flatMap(id -> find(id).stream()).toList();
-        if (all.size() < 2 || all.size() < ids.size()) {
+        List<GroupRef> refs = ids.stream().flatMap(id -> find(id).stream()).toList();
+        if (refs.size() < 2 || refs.size() < ids.size()) {
             throw new InvalidPickChangeException("merging needs two or more groups that exist");
         }
-        ServicePicks service = all.getFirst().service();
-        if (all.stream().anyMatch(one -> one.service() != service)) {
+        ServicePicks service = refs.getFirst().service();
+        if (refs.stream().anyMatch(candidate -> candidate.service() != service)) {
             throw new InvalidPickChangeException("only groups of the same service can be merged");
         }
-        checkLimit(service);
-        service.groups().merge(all.stream().map(GroupRef::group).toList());
+        checkPinnedLimit(service);
+        service.groups().merge(refs.stream().map(GroupRef::group).toList());
         service.setChanged(true);
     }
 
@@ -121,16 +121,16 @@ public final class PickChanges {
     public void split(String id, int position) throws InvalidPickChangeException {
         GroupRef ref = find(id).orElseThrow(() -> new InvalidPickChangeException("there is no group " + id));
         ServicePicks service = ref.service();
-        int shown = ref.group().shownAs();
-        if (service.groups().shownAs(shown).size() > 1) {
-            service.groups().unmerge(shown);
+        int shownGroupId = ref.group().displayId();
+        if (service.groups().displayedUnder(shownGroupId).size() > 1) {
+            service.groups().unmerge(shownGroupId);
         } else {
             String[] words = ref.group().pattern().split(" ", -1);
-            if (position < 0 || position >= words.length || !words[position].contains(LineTokenizer.ANY)) {
-                throw new InvalidPickChangeException("position must be that of a word with " + LineTokenizer.ANY
+            if (position < 0 || position >= words.length || !words[position].contains(LineTokenizer.WILDCARD)) {
+                throw new InvalidPickChangeException("position must be that of a word with " + LineTokenizer.WILDCARD
                         + " in the pattern, counted from 0: the others are the same in all lines of the group");
             }
-            checkLimit(service);
+            checkPinnedLimit(service);
             service.groups().split(ref.group(), position);
         }
         service.setChanged(true);
@@ -142,7 +142,7 @@ public final class PickChanges {
      * @throws InvalidPickChangeException if there is no such split group
      */
     public void unsplit(String id) throws InvalidPickChangeException {
-        GroupRef ref = find(id).filter(one -> one.group().split() >= 0)
+        GroupRef ref = find(id).filter(candidate -> candidate.group().splitPosition() >= 0)
                 .orElseThrow(() -> new InvalidPickChangeException("there is no group " + id
                         + " that was split by a word; a pick has the name of such a one in split.group"));
         ref.service().groups().unsplit(ref.group());
@@ -154,12 +154,12 @@ public final class PickChanges {
      *
      * @return whether anything was deleted
      */
-    public boolean erase(Predicate<LogLine> erased) {
+    public boolean erase(Predicate<LogLine> shouldErase) {
         boolean changed = false;
         for (ServicePicks service : services) {
-            service.outputs().erase(erased);
-            for (Group group : List.copyOf(service.groups().all())) {
-                if (erase(service, group, erased)) {
+            service.assemblers().erase(shouldErase);
+            for (MessageGroup group : List.copyOf(service.groups().all())) {
+                if (erase(service, group, shouldErase)) {
                     service.setChanged(true);
                     changed = true;
                 }
@@ -173,17 +173,17 @@ public final class PickChanges {
      * a line, at the times of its first and last occurrence. Otherwise clears the group's pick if the pick shows an
      * erased line. Returns whether anything has changed.
      */
-    private static boolean erase(ServicePicks service, Group group, Predicate<LogLine> erased) {
+    private static boolean erase(ServicePicks service, MessageGroup group, Predicate<LogLine> shouldErase) {
         String pattern = group.pattern();
         Pick pick = group.pick();
         // A pattern with this prefix belongs to an event without a log line, such as silence.
-        if (!pattern.startsWith(PickView.NO_TEXT)
-                && isErased(erased, service, group.since(), pattern)
-                && isErased(erased, service, group.last(), pattern)) {
+        if (!pattern.startsWith(PickView.EVENT_PREFIX)
+                && isErased(shouldErase, service, group.firstSeenAt(), pattern)
+                && isErased(shouldErase, service, group.lastSeenAt(), pattern)) {
             service.groups().delete(group);
         } else if (pick != null
-                && ((!pick.text().isEmpty() && isErased(erased, service, pick.last(), pick.text()))
-                        || pick.allContext().anyMatch(shown -> erased.test(line(service, shown.at(), shown.text()))))) {
+                && ((!pick.text().isEmpty() && isErased(shouldErase, service, pick.last(), pick.text()))
+                        || pick.allContext().anyMatch(context -> shouldErase.test(toLogLine(service, context.at(), context.text()))))) {
             group.clearPick();
         } else {
             return false;
@@ -195,20 +195,20 @@ public final class PickChanges {
      * Tests a text as a log line at the given time, and again at a slightly earlier time. Groups and picks record when
      * a multi-line entry was complete, which may be later than the time of its first line.
      */
-    private static boolean isErased(Predicate<LogLine> erased, ServicePicks service, long date, String text) {
-        return erased.test(line(service, date, text)) || erased.test(line(service, date - MAX_DELAY_MILLIS, text));
+    private static boolean isErased(Predicate<LogLine> shouldErase, ServicePicks service, long epochMillis, String text) {
+        return shouldErase.test(toLogLine(service, epochMillis, text)) || shouldErase.test(toLogLine(service, epochMillis - MAX_GROUPING_DELAY_MILLIS, text));
     }
 
-    private static LogLine line(ServicePicks service, long at, String text) {
-        return new LogLine(service.name(), 0, Output.ANY, Level.NONE, at, text);
+    private static LogLine toLogLine(ServicePicks service, long epochMillis, String text) {
+        return new LogLine(service.name(), 0, StandardStream.ANY, LineLevel.NONE, epochMillis, text);
     }
 
     /**
      * Limits the number of pinned groups. A group is pinned, and never evicted, once a user has merged, split or
      * permanently muted it.
      */
-    private void checkLimit(ServicePicks service) throws InvalidPickChangeException {
-        if (service.groups().pinnedCount() > maxGroups / 2) {
+    private void checkPinnedLimit(ServicePicks service) throws InvalidPickChangeException {
+        if (service.groups().pinnedCount() > maxGroupsPerService / 2) {
             throw new InvalidPickChangeException("too many groups of this service were merged and split already");
         }
     }

@@ -3,7 +3,7 @@ package io.aion.avis.picks.state;
 /**
  * The current time on two clocks.
  *
- * @param date the time on the wall clock
- * @param steady the time on the monotonic clock
+ * @param epochMillis the time on the wall clock
+ * @param monotonicMillis the time on the monotonic clock
  */
-public record PickTime(long date, long steady) {}
+public record PickTime(long epochMillis, long monotonicMillis) {}

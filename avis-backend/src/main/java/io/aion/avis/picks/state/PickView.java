@@ -1,9 +1,9 @@
 package io.aion.avis.picks.state;
 
-import io.aion.avis.picks.groups.Group;
+import io.aion.avis.picks.groups.MessageGroup;
 import io.aion.avis.picks.groups.Pick;
 import io.aion.avis.picks.groups.Pick.ContextLine;
-import io.aion.avis.picks.groups.Reason;
+import io.aion.avis.picks.groups.PickReason;
 import io.aion.avis.picks.rules.PickRule;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,27 +58,27 @@ public record PickView(
      * The prefix of a group's pattern if the group stands for an event without a log line. Other groups consist of
      * similar log messages.
      */
-    static final String NO_TEXT = "\u0001";
+    static final String EVENT_PREFIX = "\u0001";
 
-    private static final int BUCKETS = 60;
+    private static final int HISTOGRAM_BUCKETS = 60;
 
     /** Sorts errors first, and then by time, newest first. */
-    static final Comparator<PickView> ORDER = Comparator.comparing(
+    static final Comparator<PickView> DISPLAY_ORDER = Comparator.comparing(
                     (PickView view) -> !view.severity().equals("error"))
             .thenComparing(Comparator.comparing((PickView view) -> Instant.parse(view.last()))
                     .reversed());
 
     /** The reason for a pick. */
     public record Why(String code, Map<String, Object> values) {
-        static Why of(Reason reason) {
-            return new Why(reason.code().word(), reason.values());
+        static Why of(PickReason reason) {
+            return new Why(reason.code().apiName(), reason.values());
         }
     }
 
     /** A context line of a pick. */
     public record Line(String id, String time, String text, boolean marked) {
         static Line of(ContextLine line) {
-            return new Line(line.id(), date(line.at()), line.text(), line.marked());
+            return new Line(line.id(), toIsoTime(line.at()), line.text(), line.marked());
         }
     }
 
@@ -106,96 +106,96 @@ public record PickView(
      */
     public record Period(long from, long to, long now) {
         /** Returns a range that extends by this range's length on both sides of a time. */
-        Period around(long moment) {
-            return new Period(moment - (to - from), moment + (to - from), now);
+        Period around(long time) {
+            return new Period(time - (to - from), time + (to - from), now);
         }
     }
 
     /**
      * Creates the view for a rule's notification, or returns {@code null} if the group was not picked in the period.
      */
-    static @Nullable PickView of(ServicePicks service, Group group, Period period, PickRule rule) {
-        PickReasons.RatedReason why = PickReasons.rule(rule);
+    static @Nullable PickView of(ServicePicks service, MessageGroup group, Period period, PickRule rule) {
+        PickReasons.RatedReason rated = PickReasons.forRule(rule);
         return of(
                 service,
                 group,
                 List.of(group),
                 period,
-                pick -> pick.forRule(rule.name(), why.severity(), why.reason()));
+                pick -> pick.forRule(rule.name(), rated.severity(), rated.reason()));
     }
 
     /**
      * Creates the view of one group, or of several that a user has merged.
      *
-     * @param shown the group that provides the id and the pattern
+     * @param shownGroup the group that provides the id and the pattern
      * @return the view, or {@code null} if none of the groups was picked in the period
      */
-    static @Nullable PickView of(ServicePicks service, Group shown, List<Group> groups, Period period) {
-        return of(service, shown, groups, period, pick -> pick);
+    static @Nullable PickView of(ServicePicks service, MessageGroup shownGroup, List<MessageGroup> groups, Period period) {
+        return of(service, shownGroup, groups, period, pick -> pick);
     }
 
     private static @Nullable PickView of(
-            ServicePicks service, Group shown, List<Group> groups, Period period, UnaryOperator<Pick> mapper) {
-        int[] counts = new int[BUCKETS];
+            ServicePicks service, MessageGroup shownGroup, List<MessageGroup> groups, Period period, UnaryOperator<Pick> mapper) {
+        int[] counts = new int[HISTOGRAM_BUCKETS];
         List<Pick> picks = new ArrayList<>();
-        boolean allAcked = true;
-        for (Group group : groups) {
+        boolean allAcknowledged = true;
+        for (MessageGroup group : groups) {
             if (group.pick() == null) {
                 continue;
             }
-            int[] histogram = group.times().histogram(period.from(), period.to(), BUCKETS);
+            int[] histogram = group.pickHistory().histogram(period.from(), period.to(), HISTOGRAM_BUCKETS);
             if (Arrays.stream(histogram).sum() == 0) {
                 continue;
             }
             picks.add(mapper.apply(group.pick()));
-            allAcked &= group.isAcknowledged();
+            allAcknowledged &= group.isAcknowledged();
             Arrays.setAll(counts, i -> counts[i] + histogram[i]);
         }
         if (picks.isEmpty()) {
             return null;
         }
-        Pick last = picks.stream().max(Comparator.comparingLong(Pick::last)).orElseThrow();
+        Pick latest = picks.stream().max(Comparator.comparingLong(Pick::last)).orElseThrow();
         // Reason codes and severities list their most important constant first, so the minimum is the worst.
         Pick worst = picks.stream()
                 .min(Comparator.comparing((Pick pick) -> pick.reason().code()))
                 .orElseThrow();
-        List<Integer> numbers = Pick.numbersOf(picks.stream());
-        boolean muted = shown.isMuted(period.now());
-        String id = service.idOf(shown);
+        List<Integer> instanceNumbers = Pick.instanceNumbersOf(picks.stream());
+        boolean muted = shownGroup.isMuted(period.now());
+        String id = service.idOf(shownGroup);
         return new PickView(
                 id,
                 id,
                 service.name(),
-                numbers.size() == 1 ? numbers.getFirst() : null,
-                numbers,
+                instanceNumbers.size() == 1 ? instanceNumbers.getFirst() : null,
+                instanceNumbers,
                 picks.stream()
                         .map(Pick::severity)
                         .min(Comparator.naturalOrder())
                         .orElseThrow()
-                        .word(),
+                        .apiName(),
                 Arrays.stream(counts).sum(),
-                date(picks.stream().mapToLong(Pick::first).min().orElseThrow()),
-                date(last.last()),
+                toIsoTime(picks.stream().mapToLong(Pick::first).min().orElseThrow()),
+                toIsoTime(latest.last()),
                 Why.of(worst.reason()),
-                pattern(shown),
-                last.text(),
-                last.context().stream().map(Line::of).toList(),
+                pattern(shownGroup),
+                latest.text(),
+                latest.context().stream().map(Line::of).toList(),
                 counts,
-                allAcked,
+                allAcknowledged,
                 muted,
-                muted && shown.mutedUntil() < Group.FOREVER ? date(shown.mutedUntil()) : null,
+                muted && shownGroup.mutedUntil() < MessageGroup.MUTED_FOREVER ? toIsoTime(shownGroup.mutedUntil()) : null,
                 groups.size() > 1 ? groups.stream().map(PickView::pattern).toList() : List.of(),
                 service.groups()
-                        .splitParent(shown)
-                        .map(whole -> new Split(service.idOf(whole), pattern(whole), whole.split()))
+                        .splitParent(shownGroup)
+                        .map(parent -> new Split(service.idOf(parent), pattern(parent), parent.splitPosition()))
                         .orElse(null));
     }
 
-    private static String pattern(Group group) {
-        return group.pattern().startsWith(NO_TEXT) ? "" : group.pattern();
+    private static String pattern(MessageGroup group) {
+        return group.pattern().startsWith(EVENT_PREFIX) ? "" : group.pattern();
     }
 
-    static String date(long millis) {
-        return Objects.toString(Instant.ofEpochMilli(millis));
+    static String toIsoTime(long epochMillis) {
+        return Objects.toString(Instant.ofEpochMilli(epochMillis));
     }
 }

@@ -1,9 +1,9 @@
 package io.aion.avis.picks.state;
 
 import io.aion.avis.logs.lines.StoredLine;
-import io.aion.avis.picks.groups.Group;
+import io.aion.avis.picks.groups.MessageGroup;
 import io.aion.avis.picks.groups.GroupCache;
-import io.aion.avis.picks.groups.Groups;
+import io.aion.avis.picks.groups.MessageGroups;
 import io.aion.avis.picks.groups.LineTokenizer;
 import io.aion.avis.picks.groups.Pick;
 import io.aion.avis.picks.rules.PickRule;
@@ -35,12 +35,12 @@ public final class Picks {
     private final Map<String, ServicePicks> services = new HashMap<>();
     private SharedPickState shared;
     /** Saves a map lookup for consecutive lines of the same service. */
-    private @Nullable ServicePicks lastUsed;
+    private @Nullable ServicePicks lastUsedService;
     private @Nullable PickTime lastTick;
     /** The number of groups that can be added before the total must be recounted. */
     private int freeSlots;
 
-    private record GroupRef(ServicePicks service, Group group) {}
+    private record GroupRef(ServicePicks service, MessageGroup group) {}
 
     /**
      * A pending notification.
@@ -57,7 +57,7 @@ public final class Picks {
 
     /** Restores a service's saved state. */
     public void restore(StoredService stored, PickTime now) {
-        lastUsed = null;
+        lastUsedService = null;
         services.put(stored.name(), new ServicePicks(stored, shared, now));
     }
 
@@ -66,52 +66,52 @@ public final class Picks {
         List<ServicePicks> changed =
                 services.values().stream().filter(ServicePicks::isChanged).toList();
         changed.forEach(service -> service.setChanged(false));
-        return changed.stream().map(ServicePicks::stored).toList();
+        return changed.stream().map(ServicePicks::toStored).toList();
     }
 
     /** Marks services as changed again after their save has failed. */
     public void markUnsaved(List<StoredService> stored) {
         stored.stream()
-                .flatMap(one -> Optional.ofNullable(services.get(one.name())).stream())
+                .flatMap(state -> Optional.ofNullable(services.get(state.name())).stream())
                 .forEach(service -> service.setChanged(true));
     }
 
     /** Replaces the rules. */
     public void setRules(List<PickRule> rules, PickTime now) {
-        shared = new SharedPickState(shared.limits(), rules, shared.recent(), shared.words(), shared.budget());
+        shared = new SharedPickState(shared.limits(), rules, shared.groupCache(), shared.tokenizer(), shared.budget());
         services.values().forEach(service -> service.setRules(shared, now));
         // A silence rule fires when lines are missing, so it also needs the state of a service that has never logged.
-        rules.stream().filter(rule -> rule.silence() > 0).forEach(rule -> service(rule.from(), now));
+        rules.stream().filter(rule -> rule.silenceMillis() > 0).forEach(rule -> getOrCreateService(rule.sourceService(), now));
     }
 
     /** Returns or creates a service's state. At the limit, evicts the service that has been silent for longest. */
-    private ServicePicks service(String name, PickTime now) {
-        ServicePicks last = lastUsed;
-        if (last != null && last.name().equals(name)) {
-            return last;
+    private ServicePicks getOrCreateService(String name, PickTime now) {
+        ServicePicks cached = lastUsedService;
+        if (cached != null && cached.name().equals(name)) {
+            return cached;
         }
-        ServicePicks known = services.get(name);
-        if (known == null) {
+        ServicePicks state = services.get(name);
+        if (state == null) {
             if (services.size() >= MAX_SERVICES) {
                 services.values().stream()
-                        .min(Comparator.comparingLong(one -> one.lines().last()))
+                        .min(Comparator.comparingLong(candidate -> candidate.lineCounts().lastEventTime()))
                         .ifPresent(oldest -> services.remove(oldest.name()));
             }
-            known = new ServicePicks(StoredService.initial(name, now.date()), shared, now);
-            services.put(name, known);
+            state = new ServicePicks(StoredService.initial(name, now.epochMillis()), shared, now);
+            services.put(name, state);
         }
-        lastUsed = known;
-        return known;
+        lastUsedService = state;
+        return state;
     }
 
     /** Processes a line. Ignores a line that was already processed. */
     public void add(StoredLine line, PickTime now) {
-        ServicePicks service = service(line.line().service(), now);
-        int groups = service.groups().all().size();
+        ServicePicks service = getOrCreateService(line.line().service(), now);
+        int groupsBefore = service.groups().all().size();
         service.add(line, now);
-        int added = service.groups().all().size() - groups;
-        freeSlots -= added;
-        if (added > 0 && freeSlots < 0) {
+        int addedGroups = service.groups().all().size() - groupsBefore;
+        freeSlots -= addedGroups;
+        if (addedGroups > 0 && freeSlots < 0) {
             evictIfFull();
         }
     }
@@ -124,7 +124,7 @@ public final class Picks {
      * %, it evicts only groups without a pick.
      */
     private void evictIfFull() {
-        int limit = shared.limits().groups();
+        int limit = shared.limits().maxGroups();
         freeSlots = limit;
         for (ServicePicks service : services.values()) {
             freeSlots -= service.groups().all().size();
@@ -134,34 +134,34 @@ public final class Picks {
         }
         List<GroupRef> evictable = services.values().stream()
                 .flatMap(service -> service.groups().evictable().map(group -> new GroupRef(service, group)))
-                .sorted(Comparator.comparing(GroupRef::group, Groups.EVICTION_ORDER))
+                .sorted(Comparator.comparing(GroupRef::group, MessageGroups.EVICTION_ORDER))
                 .toList();
-        long unpicked =
-                evictable.stream().filter(one -> one.group().pick() == null).count();
+        long groupsWithoutPick =
+                evictable.stream().filter(ref -> ref.group().pick() == null).count();
         // Here freeSlots is negative, and -freeSlots is the excess. The clamped term is the extra space to free.
         int evictions =
-                Math.min(evictable.size(), -freeSlots + Math.clamp(unpicked + freeSlots, limit / 100, limit / 10));
-        for (GroupRef one : evictable.subList(0, evictions)) {
-            one.service().groups().evict(one.group());
-            one.service().setChanged(true);
+                Math.min(evictable.size(), -freeSlots + Math.clamp(groupsWithoutPick + freeSlots, limit / 100, limit / 10));
+        for (GroupRef ref : evictable.subList(0, evictions)) {
+            ref.service().groups().evict(ref.group());
+            ref.service().setChanged(true);
         }
         freeSlots += evictions;
     }
 
     /** Returns the number of picked occurrences since startup. */
-    public long count() {
-        return services.values().stream().mapToLong(ServicePicks::count).sum();
+    public long pickedCount() {
+        return services.values().stream().mapToLong(ServicePicks::pickedCount).sum();
     }
 
     /** Returns the sequence number from which a service's lines are unprocessed. */
     public long nextSequence(String service) {
-        ServicePicks known = services.get(service);
-        return known == null ? 0 : known.nextSequence();
+        ServicePicks state = services.get(service);
+        return state == null ? 0 : state.nextSequence();
     }
 
     /** Signals that all stored lines have been processed. */
-    public void caughtUp() {
-        services.values().forEach(ServicePicks::caughtUp);
+    public void markCaughtUp() {
+        services.values().forEach(ServicePicks::markCaughtUp);
     }
 
     /**
@@ -169,25 +169,25 @@ public final class Picks {
      * are silent or log unusually much.
      *
      * @param isStopped tests whether a microservice is currently not running
-     * @param blocked whether the log store is failing. A failing store may block the services that send lines, so the
+     * @param isStoreFailing whether the log store is failing. A failing store may block the services that send lines, so the
      *     time since the previous tick does not count as silence
      */
-    public void tick(PickTime now, Predicate<String> isStopped, boolean blocked) {
-        long blockedMillis = blocked && lastTick != null ? Math.max(0, now.steady() - lastTick.steady()) : 0;
+    public void tick(PickTime now, Predicate<String> isStopped, boolean isStoreFailing) {
+        long blockedMillis = isStoreFailing && lastTick != null ? Math.max(0, now.monotonicMillis() - lastTick.monotonicMillis()) : 0;
         lastTick = now;
         services.values().forEach(service -> service.tick(now, isStopped.test(service.name()), blockedMillis));
         evictIfFull();
     }
 
     /** Returns whether an instance's crash has already been recorded, or its service is unknown. */
-    public boolean isKnownCrash(String service, int instance, long date, PickTime now) {
-        ServicePicks known = services.get(service);
-        return known == null || known.isKnownCrash(instance, date, now);
+    public boolean isKnownCrash(String service, int instance, long exitTime, PickTime now) {
+        ServicePicks state = services.get(service);
+        return state == null || state.isKnownCrash(instance, exitTime, now);
     }
 
     /** Records a crash; see {@link ServicePicks#recordCrash}. */
-    public void recordCrash(String service, int instance, int code, long date, List<StoredLine> last, PickTime now) {
-        service(service, now).recordCrash(instance, code, date, last, now);
+    public void recordCrash(String service, int instance, int exitCode, long exitTime, List<StoredLine> lastLines, PickTime now) {
+        getOrCreateService(service, now).recordCrash(instance, exitCode, exitTime, lastLines, now);
     }
 
     /**
@@ -195,44 +195,44 @@ public final class Picks {
      * is empty or has spaces, it is listed under service-broker.
      */
     public void addAlert(DeviceTrouble trouble, PickTime now) {
-        service(trouble.subject().matches("\\S+") ? trouble.subject() : "service-broker", now)
+        getOrCreateService(trouble.subject().matches("\\S+") ? trouble.subject() : "service-broker", now)
                 .addAlert(trouble, now);
     }
 
     /**
      * Returns the unacknowledged picks of a time range.
      *
-     * @param muted whether to include muted picks
+     * @param includeMuted whether to include muted picks
      */
-    public PickView.Page page(PickView.Period period, boolean muted) {
+    public PickView.Page page(PickView.Period period, boolean includeMuted) {
         List<PickView> picks = new ArrayList<>();
-        long lines = 0;
-        long picked = 0;
+        long totalLines = 0;
+        long pickedLines = 0;
         for (ServicePicks service : services.values()) {
-            lines += sum(service.lines().histogram(period.from(), period.to(), 1));
-            picked += sum(service.picked().histogram(period.from(), period.to(), 1));
+            totalLines += singleCount(service.lineCounts().histogram(period.from(), period.to(), 1));
+            pickedLines += singleCount(service.pickedCounts().histogram(period.from(), period.to(), 1));
             views(service, period).stream()
-                    .filter(view -> !view.acknowledged() && (muted || !view.muted()))
+                    .filter(view -> !view.acknowledged() && (includeMuted || !view.muted()))
                     .forEach(picks::add);
         }
-        picks.sort(PickView.ORDER);
+        picks.sort(PickView.DISPLAY_ORDER);
         return new PickView.Page(
-                PickView.date(period.from()), PickView.date(period.to()), lines, Math.max(0, lines - picked), picks);
+                PickView.toIsoTime(period.from()), PickView.toIsoTime(period.to()), totalLines, Math.max(0, totalLines - pickedLines), picks);
     }
 
     /** Returns the total of a histogram that has a single interval. */
-    private static long sum(int[] one) {
-        return one[0];
+    private static long singleCount(int[] histogram) {
+        return histogram[0];
     }
 
     /** Returns a service's picks in the period. Merged groups have the same {@code shownAs} id, and share one view. */
     private static List<PickView> views(ServicePicks service, PickView.Period period) {
-        Map<Integer, List<Group>> shown = new HashMap<>();
-        for (Group group : service.groups().all()) {
-            shown.computeIfAbsent(group.shownAs(), id -> new ArrayList<>()).add(group);
+        Map<Integer, List<MessageGroup>> groupsByShownId = new HashMap<>();
+        for (MessageGroup group : service.groups().all()) {
+            groupsByShownId.computeIfAbsent(group.displayId(), id -> new ArrayList<>()).add(group);
         }
         List<PickView> views = new ArrayList<>();
-        shown.forEach((id, groups) -> {
+        groupsByShownId.forEach((id, groups) -> {
             PickView view = PickView.of(service, service.groups().get(id).orElse(groups.getFirst()), groups, period);
             if (view != null) {
                 views.add(view);
@@ -242,30 +242,30 @@ public final class Picks {
     }
 
     /** Returns the pending notifications, and discards those whose rule no longer exists. */
-    public List<PendingNotification> due(PickView.Period period) {
-        List<PendingNotification> due = new ArrayList<>();
+    public List<PendingNotification> pendingNotifications(PickView.Period period) {
+        List<PendingNotification> notifications = new ArrayList<>();
         for (ServicePicks service : services.values()) {
-            for (Group group : service.groups().all()) {
+            for (MessageGroup group : service.groups().all()) {
                 Pick pick = group.pick();
                 if (pick == null) {
                     continue;
                 }
                 // handOn lists the rules with a pending notification, one name per line.
                 for (String name : pick.handOn().lines().toList()) {
-                    Optional<PendingNotification> one =
-                            shared.rule(name).flatMap(rule -> due(service, group, pick.last(), rule, period));
-                    one.ifPresentOrElse(due::add, () -> group.markNotified(name));
+                    Optional<PendingNotification> notification =
+                            shared.findRule(name).flatMap(rule -> pendingNotifications(service, group, pick.last(), rule, period));
+                    notification.ifPresentOrElse(notifications::add, () -> group.markNotified(name));
                 }
             }
         }
-        return due;
+        return notifications;
     }
 
-    private static Optional<PendingNotification> due(
-            ServicePicks service, Group group, long last, PickRule rule, PickView.Period period) {
+    private static Optional<PendingNotification> pendingNotifications(
+            ServicePicks service, MessageGroup group, long pickedAt, PickRule rule, PickView.Period period) {
         // Also search around the pick's own time, because the clock may have been changed after the pick was made.
-        return Stream.of(period, period.around(last))
-                .flatMap(time -> Stream.ofNullable(PickView.of(service, group, time, rule)))
+        return Stream.of(period, period.around(pickedAt))
+                .flatMap(range -> Stream.ofNullable(PickView.of(service, group, range, rule)))
                 .findFirst()
                 .map(view -> new PendingNotification(
                         rule,
@@ -275,6 +275,6 @@ public final class Picks {
 
     /** Returns the operations with which users change picks. */
     public PickChanges changes() {
-        return new PickChanges(services.values(), shared.limits().perService().groups());
+        return new PickChanges(services.values(), shared.limits().perService().maxGroups());
     }
 }

@@ -2,17 +2,17 @@ package io.aion.avis.picks.state;
 
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.avis.picks.entries.CrashOutput;
-import io.aion.avis.picks.entries.Entry;
+import io.aion.avis.picks.entries.LogicalEntry;
 import io.aion.avis.picks.entries.LineMessage;
 import io.aion.avis.picks.entries.StreamAssemblers;
 import io.aion.avis.picks.groups.BurstCounter;
 import io.aion.avis.picks.groups.CountHistory;
-import io.aion.avis.picks.groups.Group;
-import io.aion.avis.picks.groups.Groups;
+import io.aion.avis.picks.groups.MessageGroup;
+import io.aion.avis.picks.groups.MessageGroups;
 import io.aion.avis.picks.groups.Pick;
-import io.aion.avis.picks.groups.Reason.Code;
+import io.aion.avis.picks.groups.PickReason.ReasonCode;
 import io.aion.avis.picks.rules.PickRule;
-import io.aion.avis.picks.rules.RuleWatch;
+import io.aion.avis.picks.rules.PickRuleEvaluator;
 import io.aion.avis.picks.state.PickReasons.RatedReason;
 import io.aion.spring.DeviceTrouble;
 import java.nio.charset.StandardCharsets;
@@ -28,52 +28,52 @@ import org.jspecify.annotations.Nullable;
  * Crashes, silence, bursts and health alerts also cause picks. The user's rules in {@code avis-rules.yml} pick or
  * suppress further lines, and may send notifications.
  *
- * <p>A line's {@link StoredLine#place()} is its sequence number.
+ * <p>A line's {@link StoredLine#sequence()} is its sequence number.
  */
 final class ServicePicks {
 
     /** The minimum number of lines in five minutes for a burst of the whole service. */
-    private static final int MIN_BURST = 1_000;
+    private static final int MIN_BURST_LINES = 1_000;
 
     /** A rule notifies again if it matches after a gap of this length. */
-    private static final long RENOTIFY_MILLIS = 3_600_000;
+    private static final long RENOTIFY_GAP_MILLIS = 3_600_000;
 
     /** An error up to this long before a crash counts as its cause, because a program may retry and clean up first. */
-    private static final long CAUSE_WINDOW = 60_000;
+    private static final long CAUSE_WINDOW_MILLIS = 60_000;
 
-    private final StoredService initial;
-    private final Groups groups;
+    private final StoredService initialState;
+    private final MessageGroups groups;
     /** Combines lines into entries, separately for each instance's stdout and stderr. */
-    private final StreamAssemblers outputs = new StreamAssemblers(this::onEntry);
+    private final StreamAssemblers assemblers = new StreamAssemblers(this::onEntry);
 
-    private final UnpickedEntries unpicked = new UnpickedEntries();
+    private final UnpickedEntries unpickedEntries = new UnpickedEntries();
     private final String id;
     /**
      * The multi-line entries that were incomplete at the last save: for each output stream, the sequence number of the
      * entry's first line. After a restart, the lines from there on are assembled again, but not counted again.
      */
-    private final Map<Integer, Long> firstPending;
+    private final Map<Integer, Long> incompleteEntryStarts;
 
     private final KnownCrashes crashes;
-    private final CountHistory lines;
-    private final CountHistory picked;
+    private final CountHistory lineCounts;
+    private final CountHistory pickedCounts;
     private final SilenceDetector silence;
     private final PickLimits.ServiceLimits limits;
     private SharedPickState shared;
-    private RuleWatch rules;
-    private BurstCounter rate;
+    private PickRuleEvaluator rules;
+    private BurstCounter lineRate;
     private long lastSequence;
-    private boolean microservice;
+    private boolean isMicroservice;
     /** The five-minute window of the last reported burst, so that each window is reported only once. */
-    private long burstWindow;
+    private long reportedBurstWindow;
 
     /** The time that the latest call has passed in. Callbacks such as {@link #onEntry} read it. */
     private PickTime now;
     private boolean changed;
-    private long count;
+    private long pickedCount;
 
     ServicePicks(StoredService stored, SharedPickState shared, PickTime now) {
-        this.initial = stored;
+        this.initialState = stored;
         // Use a hash, because a name may be long and contain any character.
         this.id = Long.toHexString(UUID.nameUUIDFromBytes(stored.name().getBytes(StandardCharsets.UTF_8))
                 .getMostSignificantBits());
@@ -81,51 +81,51 @@ final class ServicePicks {
         this.limits = shared.limits().perService();
         this.now = now;
         this.lastSequence = stored.last();
-        this.firstPending = new HashMap<>(stored.waiting());
-        this.microservice = stored.microservice();
-        this.rate = stored.pace();
-        this.silence = new SilenceDetector(stored.longestPause(), stored.silent(), now.steady());
+        this.incompleteEntryStarts = new HashMap<>(stored.waiting());
+        this.isMicroservice = stored.microservice();
+        this.lineRate = stored.pace();
+        this.silence = new SilenceDetector(stored.longestPause(), stored.silent(), now.monotonicMillis());
         this.crashes = new KnownCrashes(stored.ends());
-        this.lines = new CountHistory(stored.lines(), stored.lastTime());
-        this.picked = new CountHistory(stored.picked(), stored.lastTime());
-        this.groups = new Groups(shared.recent(), stored.name().hashCode(), stored.groups());
-        this.rules = watch(shared, now).restore(stored.hits(), stored.quiet());
-        rules.restarted(now.steady());
+        this.lineCounts = new CountHistory(stored.lines(), stored.lastTime());
+        this.pickedCounts = new CountHistory(stored.picked(), stored.lastTime());
+        this.groups = new MessageGroups(shared.groupCache(), stored.name().hashCode(), stored.groups());
+        this.rules = newEvaluator(shared, now).restore(stored.hits(), stored.quiet());
+        rules.applyGracePeriod(now.monotonicMillis());
     }
 
-    StoredService stored() {
+    StoredService toStored() {
         return new StoredService(
-                initial.name(),
-                initial.since(),
+                initialState.name(),
+                initialState.since(),
                 lastSequence,
-                outputs.firstPending(),
-                microservice,
-                rate,
-                silence.longestPause(),
-                crashes.stored(),
-                lines.packed(),
-                picked.packed(),
-                lines.last(),
-                rules.hits(),
+                assemblers.firstPendingSequences(),
+                isMicroservice,
+                lineRate,
+                silence.longestPauseMillis(),
+                crashes.toStored(),
+                lineCounts.encode(),
+                pickedCounts.encode(),
+                lineCounts.lastEventTime(),
+                rules.matchTimes(),
                 silence.isReported(),
-                rules.silenceTimers(now.steady()),
-                groups.stored());
+                rules.silenceTimers(now.monotonicMillis()),
+                groups.toStored());
     }
 
-    private RuleWatch watch(SharedPickState next, PickTime at) {
-        return new RuleWatch(next.rules(), initial.name(), next.budget(), at.steady());
+    private PickRuleEvaluator newEvaluator(SharedPickState state, PickTime time) {
+        return new PickRuleEvaluator(state.rules(), initialState.name(), state.budget(), time.monotonicMillis());
     }
 
     /** Replaces the rules, and keeps the counters of unchanged ones. */
-    void setRules(SharedPickState next, PickTime at) {
-        now = at;
-        outputs.flush();
-        shared = next;
-        rules = watch(next, at).restore(rules.hits(), rules.silenceTimers(at.steady()));
+    void setRules(SharedPickState newShared, PickTime time) {
+        now = time;
+        assemblers.flush();
+        shared = newShared;
+        rules = newEvaluator(newShared, time).restore(rules.matchTimes(), rules.silenceTimers(time.monotonicMillis()));
     }
 
     String name() {
-        return initial.name();
+        return initialState.name();
     }
 
     /** Returns the prefix of this service's group ids. */
@@ -134,7 +134,7 @@ final class ServicePicks {
     }
 
     /** Returns a group's id in the HTTP API. */
-    String idOf(Group group) {
+    String idOf(MessageGroup group) {
         return id + "-" + group.id();
     }
 
@@ -144,202 +144,202 @@ final class ServicePicks {
     }
 
     /** Returns the number of picked occurrences since startup. */
-    long count() {
-        return count;
+    long pickedCount() {
+        return pickedCount;
     }
 
     void setChanged(boolean value) {
         changed = value;
     }
 
-    Groups groups() {
+    MessageGroups groups() {
         return groups;
     }
 
-    StreamAssemblers outputs() {
-        return outputs;
+    StreamAssemblers assemblers() {
+        return assemblers;
     }
 
-    CountHistory lines() {
-        return lines;
+    CountHistory lineCounts() {
+        return lineCounts;
     }
 
-    CountHistory picked() {
-        return picked;
+    CountHistory pickedCounts() {
+        return pickedCounts;
     }
 
     /** Returns the sequence number from which lines are unprocessed. */
     long nextSequence() {
-        return firstPending.values().stream().mapToLong(Long::longValue).min().orElse(lastSequence + 1);
+        return incompleteEntryStarts.values().stream().mapToLong(Long::longValue).min().orElse(lastSequence + 1);
     }
 
     /** Signals that all stored lines have been processed. */
-    void caughtUp() {
-        firstPending.clear();
+    void markCaughtUp() {
+        incompleteEntryStarts.clear();
     }
 
     /**
      * Processes a line. Ignores a line that was already processed, unless it belongs to an entry in
-     * {@link #firstPending}.
+     * {@link #incompleteEntryStarts}.
      */
-    void add(StoredLine stored, PickTime at) {
-        if (stored.place() > lastSequence) {
-            lastSequence = stored.place();
-            lines.add(1, at.date());
-            rate = rate.increment(at.date());
-        } else if (firstPending.isEmpty()
-                || stored.place() < firstPending.getOrDefault(StreamAssemblers.key(stored), Long.MAX_VALUE)) {
+    void add(StoredLine stored, PickTime time) {
+        if (stored.sequence() > lastSequence) {
+            lastSequence = stored.sequence();
+            lineCounts.add(1, time.epochMillis());
+            lineRate = lineRate.increment(time.epochMillis());
+        } else if (incompleteEntryStarts.isEmpty()
+                || stored.sequence() < incompleteEntryStarts.getOrDefault(StreamAssemblers.streamKey(stored), Long.MAX_VALUE)) {
             return;
         }
-        now = at;
+        now = time;
         changed = true;
         // A line with an instance number comes from a microservice that AION runs. Other senders have the number 0.
-        microservice |= stored.line().number() > 0;
-        silence.recordLine(at.steady());
-        PickRule rule = rules.evaluate(stored.line(), at.date(), at.steady());
-        outputs.add(stored, rule == null ? "" : rule.name(), at.steady(), limits.outputs());
+        isMicroservice |= stored.line().instanceNumber() > 0;
+        silence.recordLine(time.monotonicMillis());
+        PickRule rule = rules.evaluate(stored.line(), time.epochMillis(), time.monotonicMillis());
+        assemblers.add(stored, rule == null ? "" : rule.name(), time.monotonicMillis(), limits.maxStreams());
     }
 
     /**
      * Groups a complete entry, and decides whether to pick it. A matching rule overrides the built-in reasons, and
      * suppresses the entry if it has no severity.
      */
-    private void onEntry(Entry entry) {
-        Group group = group(entry);
-        BurstCounter groupRate = group.recordOccurrence(now.date());
-        PickRule rule = shared.rule(entry.rule()).orElse(null);
-        RatedReason why = null;
+    private void onEntry(LogicalEntry entry) {
+        MessageGroup group = classify(entry);
+        BurstCounter groupRate = group.recordOccurrence(now.epochMillis());
+        PickRule rule = shared.findRule(entry.ruleName()).orElse(null);
+        RatedReason rated = null;
         if (rule != null) {
-            why = rule.severity().isPresent() ? PickReasons.rule(rule) : null;
+            rated = rule.severity().isPresent() ? PickReasons.forRule(rule) : null;
         } else if (!shared.limits().onlyRules()) {
-            why = PickReasons.of(entry, group, groupRate, now.date(), initial.since());
+            rated = PickReasons.forEntry(entry, group, groupRate, now.epochMillis(), initialState.since());
         }
-        if (why == null) {
-            unpicked.recordUnpicked(group);
+        if (rated == null) {
+            unpickedEntries.recordUnpicked(group);
             return;
         }
-        pick(group, why, entry, entry.context(), rule);
+        pickEntry(group, rated, entry, entry.context(), rule);
         // If a threshold caused the pick (a rule's `times`, or a burst), also count the entries that led up to it.
-        int earlier =
-                rule != null ? rules.takeEarlier(rule) : why.reason().code() == Code.OFTEN ? groupRate.count() - 1 : 0;
-        int uncounted = unpicked.recordPicked(group, entry.main().place(), earlier);
-        group.times().add(uncounted, now.date());
-        picked.add(uncounted, now.date());
+        int earlierEntries =
+                rule != null ? rules.takeEarlierMatches(rule) : rated.reason().code() == ReasonCode.OFTEN ? groupRate.count() - 1 : 0;
+        int uncounted = unpickedEntries.recordPicked(group, entry.mainLine().sequence(), earlierEntries);
+        group.pickHistory().add(uncounted, now.epochMillis());
+        pickedCounts.add(uncounted, now.epochMillis());
     }
 
-    private Group group(Entry entry) {
+    private MessageGroup classify(LogicalEntry entry) {
         // Report a group as new only after the learning period, because at first every message is new.
-        boolean learned = rate.isLearned()
-                && now.date() - initial.since() >= shared.limits().learn();
+        boolean isLearningOver = lineRate.isLearned()
+                && now.epochMillis() - initialState.since() >= shared.limits().learningMillis();
         return groups.classify(
-                shared.words().read(LineMessage.of(entry.main().line().text())), now.date(), learned, limits.groups());
+                shared.tokenizer().tokenize(LineMessage.of(entry.mainLine().line().text())), now.epochMillis(), isLearningOver, limits.maxGroups());
     }
 
-    private void pick(Group group, RatedReason why, Entry entry, List<StoredLine> context, @Nullable PickRule rule) {
-        count++;
+    private void pickEntry(MessageGroup group, RatedReason rated, LogicalEntry entry, List<StoredLine> context, @Nullable PickRule rule) {
+        pickedCount++;
         if (group.pick() == null) {
-            groups.evictPickIfFull(limits.picks());
+            groups.evictPickIfFull(limits.maxPicks());
         }
-        group.pick(withNotification(PickMaker.of(why, entry.main(), context, now.date()), group, rule));
-        picked.add(entry.lines(), now.date());
+        group.pick(withNotification(PickFactory.of(rated, entry.mainLine(), context, now.epochMillis()), group, rule));
+        pickedCounts.add(entry.lineCount(), now.epochMillis());
     }
 
     /**
      * Adds a pending notification to a pick if the rule has a recipient and the group is not muted. A rule notifies on
      * its first match, and again on a match that follows an hour's gap or an acknowledgement.
      */
-    private Pick withNotification(Pick next, Group group, @Nullable PickRule rule) {
+    private Pick withNotification(Pick newPick, MessageGroup group, @Nullable PickRule rule) {
         // If this group was merged into another, the other group's mute applies.
-        Group shown = groups.get(group.shownAs()).orElse(group);
-        if (rule == null || rule.target().isNobody() || shown.isMuted(now.date())) {
-            return next;
+        MessageGroup shownGroup = groups.get(group.displayId()).orElse(group);
+        if (rule == null || rule.target().isEmpty() || shownGroup.isMuted(now.epochMillis())) {
+            return newPick;
         }
-        Pick before = group.pick();
-        Map<String, Long> times = new HashMap<>(before == null || group.isAcknowledged() ? Map.of() : before.ruledBy());
-        times.values().removeIf(at -> Math.abs(now.date() - at) > RENOTIFY_MILLIS);
+        Pick previousPick = group.pick();
+        Map<String, Long> lastMatchByRule = new HashMap<>(previousPick == null || group.isAcknowledged() ? Map.of() : previousPick.ruledBy());
+        lastMatchByRule.values().removeIf(time -> Math.abs(now.epochMillis() - time) > RENOTIFY_GAP_MILLIS);
         // The rule is absent from the map if it has not matched recently.
-        boolean notifies = times.put(rule.name(), now.date()) == null;
-        return next.withRuleMatch(times, notifies ? rule.name() : "");
+        boolean shouldNotify = lastMatchByRule.put(rule.name(), now.epochMillis()) == null;
+        return newPick.withRuleMatch(lastMatchByRule, shouldNotify ? rule.name() : "");
     }
 
     /**
      * Runs the time-based checks: open entries, silence and bursts.
      *
-     * @param stopped whether the microservice is currently not running
-     * @param waited how long senders were blocked since the previous tick
+     * @param isStopped whether the microservice is currently not running
+     * @param blockedMillis how long senders were blocked since the previous tick
      */
-    void tick(PickTime at, boolean stopped, long waited) {
-        now = at;
-        outputs.pause(at.steady());
-        silence.skip(waited, at.steady());
-        rules.skip(waited, at.steady());
+    void tick(PickTime time, boolean isStopped, long blockedMillis) {
+        now = time;
+        assemblers.emitPaused(time.monotonicMillis());
+        silence.excludeFromSilence(blockedMillis, time.monotonicMillis());
+        rules.excludeFromSilence(blockedMillis, time.monotonicMillis());
         // The callback may set `changed`, so `changed |= rules.checkSilence(...)` could overwrite that update.
         boolean needsSave =
-                rules.checkSilence(at.steady(), rule -> pickEvent("rule " + rule.name(), PickReasons.rule(rule), rule));
+                rules.checkSilence(time.monotonicMillis(), rule -> pickEvent("rule " + rule.name(), PickReasons.forRule(rule), rule));
         changed |= needsSave;
         if (shared.limits().onlyRules()) {
             return;
         }
-        if (microservice && stopped) {
-            silence.reset(at.steady());
+        if (isMicroservice && isStopped) {
+            silence.reset(time.monotonicMillis());
         }
-        long pause = rate.isLearned() ? silence.check(at.steady()) : 0;
-        if (pause > 0) {
-            pickEvent("silent", PickReasons.silent(at.date() - pause), null);
+        long silenceMillis = lineRate.isLearned() ? silence.detectSilence(time.monotonicMillis()) : 0;
+        if (silenceMillis > 0) {
+            pickEvent("silent", PickReasons.forSilence(time.epochMillis() - silenceMillis), null);
         }
-        int factor = rate.factor(MIN_BURST);
-        if (factor > 0 && rate.window() != burstWindow) {
-            burstWindow = rate.window();
-            pickEvent("loud", PickReasons.loud(factor), null);
+        int burstFactor = lineRate.burstFactor(MIN_BURST_LINES);
+        if (burstFactor > 0 && lineRate.window() != reportedBurstWindow) {
+            reportedBurstWindow = lineRate.window();
+            pickEvent("loud", PickReasons.forServiceBurst(burstFactor), null);
         }
     }
 
-    void addAlert(DeviceTrouble trouble, PickTime at) {
-        now = at;
+    void addAlert(DeviceTrouble trouble, PickTime time) {
+        now = time;
         // Groups on disk are named "roll-out", so keep that spelling to find them again.
-        pickEvent(trouble.code().replace("rollout", "roll-out"), PickReasons.trouble(trouble), null);
+        pickEvent(trouble.code().replace("rollout", "roll-out"), PickReasons.forAlert(trouble), null);
     }
 
     /** Creates a pick for an event without a log line. */
-    private void pickEvent(String event, RatedReason why, @Nullable PickRule rule) {
+    private void pickEvent(String event, RatedReason rated, @Nullable PickRule rule) {
         // Non-breaking spaces keep the event's name a single word of the group's pattern.
-        Group group = groups.forEvent(PickView.NO_TEXT + event.replace(' ', '\u00A0'), now.date());
+        MessageGroup group = groups.forEvent(PickView.EVENT_PREFIX + event.replace(' ', '\u00A0'), now.epochMillis());
         changed = true;
-        count++;
-        group.pick(withNotification(PickMaker.of(why, outputs.recent(), now.date()), group, rule));
+        pickedCount++;
+        group.pick(withNotification(PickFactory.of(rated, assemblers.recentLines(), now.epochMillis()), group, rule));
     }
 
     /** Returns whether the crash at this time, in epoch milliseconds, has already been recorded. */
-    boolean isKnownCrash(int instance, long date, PickTime at) {
-        return crashes.has(instance, date, at, initial.since());
+    boolean isKnownCrash(int instance, long exitTime, PickTime time) {
+        return crashes.isKnown(instance, exitTime, time, initialState.since());
     }
 
     /**
      * Records a crash, and picks the log entry that most likely explains it.
      *
      * @param instance a key that is unique among the service's instances and their copies
-     * @param before the instance's last lines, oldest first
+     * @param lastLines the instance's last lines, oldest first
      */
-    void recordCrash(int instance, int code, long date, List<StoredLine> before, PickTime at) {
-        now = at;
+    void recordCrash(int instance, int exitCode, long exitTime, List<StoredLine> lastLines, PickTime time) {
+        now = time;
         changed = true;
-        long since = Math.max(date - CAUSE_WINDOW, crashes.previous(instance, date));
-        crashes.add(instance, date, at);
-        CrashOutput.of(before, since, rules::suppressingRule).ifPresent(output -> {
-            StoredLine main = output.entry().main();
-            outputs.flush(main);
-            Group group = group(output.entry());
-            RatedReason why = PickReasons.beforeCrash(group, code);
+        long causeWindowStart = Math.max(exitTime - CAUSE_WINDOW_MILLIS, crashes.previousExitTime(instance, exitTime));
+        crashes.add(instance, exitTime, time);
+        CrashOutput.of(lastLines, causeWindowStart, rules::suppressingRule).ifPresent(output -> {
+            StoredLine mainLine = output.entry().mainLine();
+            assemblers.flush(mainLine);
+            MessageGroup group = classify(output.entry());
+            RatedReason rated = PickReasons.forCrash(group, exitCode);
             // Here an entry has a rule name only if that rule suppresses it.
-            boolean error = output.entry().isError() && output.entry().rule().isEmpty();
-            boolean counted =
-                    group.times().last() >= date - CAUSE_WINDOW && (error || unpicked.wasPicked(group, main.place()));
-            if (counted || (error && main.place() > lastSequence)) {
+            boolean isUnsuppressedError = output.entry().isError() && output.entry().ruleName().isEmpty();
+            boolean isAlreadyCounted =
+                    group.pickHistory().lastEventTime() >= exitTime - CAUSE_WINDOW_MILLIS && (isUnsuppressedError || unpickedEntries.wasPicked(group, mainLine.sequence()));
+            if (isAlreadyCounted || (isUnsuppressedError && mainLine.sequence() > lastSequence)) {
                 // onEntry has counted the entry, or will count it when its line arrives, so only add the reason.
-                count++;
-                group.addReason(PickMaker.of(why, main, output.context(), date));
+                pickedCount++;
+                group.addReason(PickFactory.of(rated, mainLine, output.context(), exitTime));
             } else {
-                pick(group, why, output.entry(), output.context(), null);
+                pickEntry(group, rated, output.entry(), output.context(), null);
             }
         });
     }

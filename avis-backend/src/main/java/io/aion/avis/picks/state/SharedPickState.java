@@ -9,9 +9,9 @@ import java.util.Optional;
 
 /** The limits, rules and caches that all services share for picking important log lines. */
 record SharedPickState(
-        PickLimits limits, List<PickRule> rules, GroupCache recent, LineTokenizer words, RuleTimeBudget budget) {
+        PickLimits limits, List<PickRule> rules, GroupCache groupCache, LineTokenizer tokenizer, RuleTimeBudget budget) {
 
-    Optional<PickRule> rule(String name) {
+    Optional<PickRule> findRule(String name) {
         return name.isEmpty()
                 ? Optional.empty()
                 : rules.stream().filter(rule -> rule.name().equals(name)).findFirst();

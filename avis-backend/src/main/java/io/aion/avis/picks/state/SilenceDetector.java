@@ -8,21 +8,21 @@ import java.time.Duration;
  */
 final class SilenceDetector {
 
-    private static final long MIN_MILLIS = Duration.ofMinutes(10).toMillis();
-    private static final int FACTOR = 3;
+    private static final long MIN_SILENCE_MILLIS = Duration.ofMinutes(10).toMillis();
+    private static final int PAUSE_FACTOR = 3;
 
-    private long longestPause;
+    private long longestPauseMillis;
     private long lastLineAt;
     private boolean reported;
 
     /**
      * Restores the saved state.
      *
-     * @param longestPause the longest pause so far
+     * @param longestPauseMillis the longest pause so far
      * @param reported whether the current silence has already been reported
      */
-    SilenceDetector(long longestPause, boolean reported, long now) {
-        this.longestPause = longestPause;
+    SilenceDetector(long longestPauseMillis, boolean reported, long now) {
+        this.longestPauseMillis = longestPauseMillis;
         this.reported = reported;
         this.lastLineAt = now;
     }
@@ -31,13 +31,13 @@ final class SilenceDetector {
         return reported;
     }
 
-    long longestPause() {
-        return longestPause;
+    long longestPauseMillis() {
+        return longestPauseMillis;
     }
 
     /** Records a log line. */
     void recordLine(long now) {
-        longestPause = Math.max(longestPause, now - lastLineAt);
+        longestPauseMillis = Math.max(longestPauseMillis, now - lastLineAt);
         lastLineAt = now;
         reported = false;
     }
@@ -48,17 +48,17 @@ final class SilenceDetector {
     }
 
     /** Excludes a period in which the service was blocked from the current pause. */
-    void skip(long millis, long now) {
-        lastLineAt = Math.min(lastLineAt + millis, now);
+    void excludeFromSilence(long blockedMillis, long now) {
+        lastLineAt = Math.min(lastLineAt + blockedMillis, now);
     }
 
     /** Returns the length of the current pause when it first counts as silence, and otherwise 0. */
-    long check(long now) {
-        long pause = now - lastLineAt;
-        if (reported || pause < Math.max(MIN_MILLIS, FACTOR * longestPause)) {
+    long detectSilence(long now) {
+        long pauseMillis = now - lastLineAt;
+        if (reported || pauseMillis < Math.max(MIN_SILENCE_MILLIS, PAUSE_FACTOR * longestPauseMillis)) {
             return 0;
         }
         reported = true;
-        return pause;
+        return pauseMillis;
     }
 }

@@ -1,8 +1,8 @@
 package io.aion.avis.picks.state;
 
 import io.aion.avis.picks.groups.BurstCounter;
-import io.aion.avis.picks.groups.Groups;
-import io.aion.avis.picks.rules.RuleWatch;
+import io.aion.avis.picks.groups.MessageGroups;
+import io.aion.avis.picks.rules.PickRuleEvaluator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +19,7 @@ import java.util.Objects;
  * @param pace the number of lines per five minutes, to detect bursts
  * @param longestPause the longest gap between two lines, in milliseconds
  * @param ends the time of the last crash of each instance and copy, in epoch milliseconds
- * @param lines the line counts, from {@link io.aion.avis.picks.groups.CountHistory#packed()}
+ * @param lines the line counts, from {@link io.aion.avis.picks.groups.CountHistory#encode()}
  * @param picked the counts of picked lines, in the same format
  * @param lastTime the time of the last line
  * @param hits the recent match times of each rule that requires several matching lines
@@ -41,8 +41,8 @@ public record StoredService(
         long lastTime,
         Map<String, List<Long>> hits,
         boolean silent,
-        Map<String, RuleWatch.SilenceTimer> quiet,
-        Groups.Stored groups) {
+        Map<String, PickRuleEvaluator.SilenceTimer> quiet,
+        MessageGroups.StoredGroups groups) {
 
     /** Accepts a missing {@code quiet}, which earlier releases did not store. */
     public StoredService {
@@ -50,10 +50,10 @@ public record StoredService(
     }
 
     /** Returns the initial state for a new service. */
-    static StoredService initial(String name, long date) {
+    static StoredService initial(String name, long epochMillis) {
         return new StoredService(
                 name,
-                date,
+                epochMillis,
                 0,
                 Map.of(),
                 false,
@@ -62,10 +62,10 @@ public record StoredService(
                 Map.of(),
                 new int[0],
                 new int[0],
-                date,
+                epochMillis,
                 Map.of(),
                 false,
                 Map.of(),
-                new Groups.Stored(List.of(), 1, false));
+                new MessageGroups.StoredGroups(List.of(), 1, false));
     }
 }

@@ -1,6 +1,6 @@
 package io.aion.avis.picks.state;
 
-import io.aion.avis.picks.groups.Group;
+import io.aion.avis.picks.groups.MessageGroup;
 import java.util.Map;
 import java.util.WeakHashMap;
 
@@ -15,39 +15,39 @@ import java.util.WeakHashMap;
 final class UnpickedEntries {
 
     /** Weak keys, so that evicted groups disappear. */
-    private final Map<Group, Unpicked> groups = new WeakHashMap<>();
+    private final Map<MessageGroup, GroupCounts> countsByGroup = new WeakHashMap<>();
 
-    private static final class Unpicked {
+    private static final class GroupCounts {
         /** The number of entries since the last picked one. */
-        private long entries;
-        private long lastPicked;
+        private long unpickedCount;
+        private long lastPickedSequence;
     }
 
-    private Unpicked of(Group group) {
-        return groups.computeIfAbsent(group, _ -> new Unpicked());
+    private GroupCounts countsOf(MessageGroup group) {
+        return countsByGroup.computeIfAbsent(group, _ -> new GroupCounts());
     }
 
     /** Records an entry that was not picked. */
-    void recordUnpicked(Group group) {
-        of(group).entries++;
+    void recordUnpicked(MessageGroup group) {
+        countsOf(group).unpickedCount++;
     }
 
     /**
      * Records a picked entry.
      *
-     * @param earlier the number of preceding entries that also belong to the pick
+     * @param earlierEntries the number of preceding entries that also belong to the pick
      * @return how many of these preceding entries have not been counted yet
      */
-    int recordPicked(Group group, long sequence, int earlier) {
-        Unpicked unpicked = of(group);
-        int missed = (int) Math.min(unpicked.entries, earlier);
-        unpicked.entries = 0;
-        unpicked.lastPicked = Math.max(unpicked.lastPicked, sequence);
-        return missed;
+    int recordPicked(MessageGroup group, long sequence, int earlierEntries) {
+        GroupCounts counts = countsOf(group);
+        int uncounted = (int) Math.min(counts.unpickedCount, earlierEntries);
+        counts.unpickedCount = 0;
+        counts.lastPickedSequence = Math.max(counts.lastPickedSequence, sequence);
+        return uncounted;
     }
 
     /** Returns whether the entry with this sequence number, or a later one in its group, was picked. */
-    boolean wasPicked(Group group, long sequence) {
-        return sequence <= of(group).lastPicked;
+    boolean wasPicked(MessageGroup group, long sequence) {
+        return sequence <= countsOf(group).lastPickedSequence;
     }
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class LegacyOpenPaths {
 
-    private static final Pattern PATHS = Pattern.compile("/api/(?:"
+    private static final Pattern READ_ONLY_PATHS = Pattern.compile("/api/(?:"
             + "board(?:/events)?"
             + "|dead(?:/[^/]+)?"
             + "|devices|kanban|leadership|queues|topology"
@@ -21,17 +21,17 @@ public final class LegacyOpenPaths {
             + "|trace/[^/]+"
             + ")");
 
-    private static final String STATIC_KANBAN = "/api/static/";
+    private static final String STATIC_KANBAN_PREFIX = "/api/static/";
 
     private LegacyOpenPaths() {}
 
     /** Returns whether the path is one of the read-only legacy endpoints. */
     public static boolean isReadOnly(String path) {
-        return PATHS.matcher(path).matches();
+        return READ_ONLY_PATHS.matcher(path).matches();
     }
 
     /** Returns whether the path is for static kanban, which may also be written. */
     public static boolean isStaticKanban(String path) {
-        return path.startsWith(STATIC_KANBAN);
+        return path.startsWith(STATIC_KANBAN_PREFIX);
     }
 }

@@ -14,7 +14,7 @@ public enum Role {
     OPERATOR;
 
     /** Returns the role with this lower-case name. */
-    public static Optional<Role> named(String name) {
+    public static Optional<Role> fromName(String name) {
         return Arrays.stream(values())
                 .filter(role -> role.toString().equals(name))
                 .findFirst();

@@ -18,25 +18,25 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
     private static final String EVERYBODY = "*";
 
     /** The maximum number of characters of a provider's data to log. */
-    private static final int MAX_LOGGED = 1_000;
+    private static final int MAX_LOGGED_CHARS = 1_000;
 
     /** Returns the highest role that the claims grant, or empty if access is denied. */
-    public Optional<Role> role(Map<String, ?> claims) {
-        List<String> values = values(claims);
-        if (anyOf(operators, values)) {
+    public Optional<Role> roleFor(Map<String, ?> claims) {
+        List<String> values = claimValues(claims);
+        if (matchesAny(operators, values)) {
             return Optional.of(Role.OPERATOR);
         }
-        return viewers.contains(EVERYBODY) || anyOf(viewers, values) ? Optional.of(Role.VIEWER) : Optional.empty();
+        return viewers.contains(EVERYBODY) || matchesAny(viewers, values) ? Optional.of(Role.VIEWER) : Optional.empty();
     }
 
     /** Explains, in one line for the log, why the claims grant no role. */
-    public String refusal(Map<String, ?> claims) {
-        List<String> values = values(claims);
+    public String refusalReason(Map<String, ?> claims) {
+        List<String> values = claimValues(claims);
         return values.isEmpty()
                 ? "the provider sent no value of the claim " + claim + ", only the claims "
-                        + forLog(new TreeSet<>(claims.keySet()))
+                        + formatForLog(new TreeSet<>(claims.keySet()))
                         + ". Have it add the claim to the ID token, or set aion.avis-backend.sign-in.role-claim"
-                : "the claim " + claim + " has " + forLog(values) + ", but aion.avis-backend.sign-in.operators has "
+                : "the claim " + claim + " has " + formatForLog(values) + ", but aion.avis-backend.sign-in.operators has "
                         + operators + " and .viewers has " + viewers;
     }
 
@@ -44,7 +44,7 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
      * Returns whether any value is allowed. Ignores the leading slash of Keycloak's group paths, so
      * {@code /maintenance} matches {@code maintenance}. {@code /guests/maintenance} does not.
      */
-    private static boolean anyOf(List<String> allowed, List<String> values) {
+    private static boolean matchesAny(List<String> allowed, List<String> values) {
         return values.stream()
                 .anyMatch(value ->
                         allowed.contains(value) || (value.startsWith("/") && allowed.contains(value.substring(1))));
@@ -54,19 +54,19 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
      * Returns the claim's values. A dotted name may refer to a nested claim, such as Keycloak's
      * {@code realm_access.roles}.
      */
-    private List<String> values(Map<String, ?> claims) {
-        Object found = claims;
+    private List<String> claimValues(Map<String, ?> claims) {
+        Object node = claims;
         for (String name : claims.containsKey(claim) ? List.of(claim) : List.of(claim.split("\\."))) {
-            found = found instanceof Map<?, ?> object ? object.get(name) : null;
+            node = node instanceof Map<?, ?> object ? object.get(name) : null;
         }
         // A claim has a list of values, a single value, or none.
-        return found instanceof Collection<?> several
-                ? several.stream().map(String::valueOf).toList()
-                : found == null ? List.of() : List.of(found.toString());
+        return node instanceof Collection<?> collection
+                ? collection.stream().map(String::valueOf).toList()
+                : node == null ? List.of() : List.of(node.toString());
     }
 
-    private static String forLog(Collection<String> sent) {
-        String text = sent.toString().replaceAll("\\p{C}", "");
-        return text.length() > MAX_LOGGED ? text.substring(0, MAX_LOGGED) + "…" : text;
+    private static String formatForLog(Collection<String> values) {
+        String text = values.toString().replaceAll("\\p{C}", "");
+        return text.length() > MAX_LOGGED_CHARS ? text.substring(0, MAX_LOGGED_CHARS) + "…" : text;
     }
 }

@@ -6,13 +6,13 @@ import java.time.Instant;
 public final class Session {
 
     private final SignedInPerson person;
-    private final String csrf;
+    private final String csrfToken;
     private Instant lastUsed;
     private volatile boolean ended;
 
-    Session(SignedInPerson person, String csrf, Instant lastUsed) {
+    Session(SignedInPerson person, String csrfToken, Instant lastUsed) {
         this.person = person;
-        this.csrf = csrf;
+        this.csrfToken = csrfToken;
         this.lastUsed = lastUsed;
     }
 
@@ -22,12 +22,12 @@ public final class Session {
     }
 
     /** Returns the CSRF token that the page must send with each change. */
-    public String csrf() {
-        return csrf;
+    public String csrfToken() {
+        return csrfToken;
     }
 
     /** Returns whether the session has ended, in which case its open responses are aborted. */
-    public boolean ended() {
+    public boolean hasEnded() {
         return ended;
     }
 

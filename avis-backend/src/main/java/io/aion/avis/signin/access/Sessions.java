@@ -15,19 +15,19 @@ import java.util.stream.Collectors;
 /** Manages the active sessions. Only those that the {@link SessionStore} keeps survive a restart. */
 public final class Sessions {
 
-    private final Limits limits;
-    private final Supplier<Instant> now;
-    private final Supplier<String> secrets;
+    private final SessionLimits limits;
+    private final Supplier<Instant> clock;
+    private final Supplier<String> idGenerator;
     private final SessionStore store;
     private final Map<String, Session> sessions = new HashMap<>();
 
     /**
      * The limits for sessions.
      *
-     * @param sessions the maximum number; beyond it, the user with the most sessions loses the least recently used one
-     * @param idle the time without a request after which a session ends
+     * @param maxSessions the maximum number; beyond it, the user with the most sessions loses the least recently used one
+     * @param idleTimeout the time without a request after which a session ends
      */
-    public record Limits(int sessions, Duration idle) {}
+    public record SessionLimits(int maxSessions, Duration idleTimeout) {}
 
     /**
      * A newly opened session.
@@ -46,20 +46,20 @@ public final class Sessions {
     /**
      * Creates an empty set of sessions.
      *
-     * @param now a monotonic clock
-     * @param secrets generates unguessable session ids
+     * @param clock a monotonic clock
+     * @param idGenerator generates unguessable session ids
      */
-    public Sessions(Limits limits, Supplier<Instant> now, Supplier<String> secrets, SessionStore store) {
+    public Sessions(SessionLimits limits, Supplier<Instant> clock, Supplier<String> idGenerator, SessionStore store) {
         this.store = store;
         this.limits = limits;
-        this.now = now;
-        this.secrets = secrets;
+        this.clock = clock;
+        this.idGenerator = idGenerator;
     }
 
     /** Opens a session with a new id. */
     public synchronized OpenedSession open(SignedInPerson person) {
         endIdle();
-        String id = secrets.get();
+        String id = idGenerator.get();
         Session session = add(id, person);
         store.touch(id, person);
         return new OpenedSession(id, session);
@@ -69,23 +69,23 @@ public final class Sessions {
      * Returns the session with this id, and resets its idle timer. Loads a session from before a restart from the
      * store.
      */
-    public synchronized Optional<Session> use(String id) {
+    public synchronized Optional<Session> findAndTouch(String id) {
         endIdle();
         Optional<Session> session =
                 Optional.ofNullable(sessions.get(id)).or(() -> store.load(id).map(person -> add(id, person)));
-        session.ifPresent(one -> {
-            one.touch(now.get());
-            store.touch(id, one.person());
+        session.ifPresent(found -> {
+            found.touch(clock.get());
+            store.touch(id, found.person());
         });
         return session;
     }
 
     private Session add(String id, SignedInPerson person) {
-        while (sessions.size() >= limits.sessions()) {
-            endOldest();
+        while (sessions.size() >= limits.maxSessions()) {
+            evictOne();
         }
         // Derive the CSRF token from the id, so that an open page's token stays valid across a restart.
-        Session session = new Session(person, ContentHash.of("csrf:" + id), now.get());
+        Session session = new Session(person, ContentHash.of("csrf:" + id), clock.get());
         sessions.put(id, session);
         return session;
     }
@@ -102,29 +102,29 @@ public final class Sessions {
     }
 
     private void endIdle() {
-        Instant oldest = now.get().minus(limits.idle());
-        end(session -> !session.lastUsed().isAfter(oldest));
+        Instant cutoff = clock.get().minus(limits.idleTimeout());
+        end(session -> !session.lastUsed().isAfter(cutoff));
     }
 
     /** Ends the least recently used session of the user who has the most, so that one user can't evict the others. */
-    private void endOldest() {
-        Map<SignedInPerson, Long> counts = sessions.values().stream()
+    private void evictOne() {
+        Map<SignedInPerson, Long> sessionCounts = sessions.values().stream()
                 .map(Session::person)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
         sessions.values().stream()
-                .max(Comparator.comparing((Session session) -> counts.getOrDefault(session.person(), 0L))
+                .max(Comparator.comparing((Session session) -> sessionCounts.getOrDefault(session.person(), 0L))
                         .thenComparing(Session::lastUsed, Comparator.reverseOrder()))
                 .ifPresent(this::end);
     }
 
     private void end(Predicate<Session> filter) {
-        sessions.entrySet().removeIf(one -> {
-            boolean ends = filter.test(one.getValue());
-            if (ends) {
-                one.getValue().end();
-                store.remove(one.getKey());
+        sessions.entrySet().removeIf(entry -> {
+            boolean shouldEnd = filter.test(entry.getValue());
+            if (shouldEnd) {
+                entry.getValue().end();
+                store.remove(entry.getKey());
             }
-            return ends;
+            return shouldEnd;
         });
     }
 }

@@ -16,15 +16,15 @@ import java.util.stream.IntStream;
  */
 public record User(String name, Role role, String hash) {
 
-    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{M}\\p{N}._@-]{1,64}");
+    private static final Pattern VALID_NAME = Pattern.compile("[\\p{L}\\p{M}\\p{N}._@-]{1,64}");
     /** Matches a line such as <code>anna:viewer:{bcrypt}$2a$...</code>. */
-    private static final Pattern LINE = Pattern.compile("(?<name>[^:]+):(?<role>[a-z]+):(?<hash>\\{[^:]+)");
+    private static final Pattern LINE_FORMAT = Pattern.compile("(?<name>[^:]+):(?<role>[a-z]+):(?<hash>\\{[^:]+)");
 
     /** Trims and Unicode-normalizes a typed name. Returns empty if it is not a valid name. */
-    public static Optional<String> name(String typed) {
+    public static Optional<String> name(String typedName) {
         // Skip the normalization of input that is far too long to be a name.
-        String name = Normalizer.normalize(typed.length() > 200 ? "" : typed.strip(), Normalizer.Form.NFC);
-        return NAME.matcher(name).matches() ? Optional.of(name) : Optional.empty();
+        String name = Normalizer.normalize(typedName.length() > 200 ? "" : typedName.strip(), Normalizer.Form.NFC);
+        return VALID_NAME.matcher(name).matches() ? Optional.of(name) : Optional.empty();
     }
 
     /**
@@ -32,23 +32,23 @@ public record User(String name, Role role, String hash) {
      *
      * @throws IllegalArgumentException for an invalid line; the message has only the line's number, and not its content
      */
-    public static List<User> read(String text) {
+    public static List<User> parse(String text) {
         List<String> lines = text.lines().toList();
         return IntStream.range(0, lines.size())
-                .filter(at -> !lines.get(at).isBlank())
-                .mapToObj(at -> read(lines.get(at), at + 1))
+                .filter(index -> !lines.get(index).isBlank())
+                .mapToObj(index -> parse(lines.get(index), index + 1))
                 .toList();
     }
 
-    private static User read(String line, int number) {
-        Matcher parts = LINE.matcher(line);
-        Optional<Role> role = parts.matches() ? Role.named(parts.group("role")) : Optional.empty();
-        return role.map(known -> new User(parts.group("name"), known, parts.group("hash")))
-                .orElseThrow(() -> new IllegalArgumentException("line " + number + " is not NAME:ROLE:HASH"));
+    private static User parse(String line, int lineNumber) {
+        Matcher parts = LINE_FORMAT.matcher(line);
+        Optional<Role> role = parts.matches() ? Role.fromName(parts.group("role")) : Optional.empty();
+        return role.map(validRole -> new User(parts.group("name"), validRole, parts.group("hash")))
+                .orElseThrow(() -> new IllegalArgumentException("line " + lineNumber + " is not NAME:ROLE:HASH"));
     }
 
     /** Formats the user as a line of the file. */
-    public String line() {
+    public String toLine() {
         return name + ":" + role + ":" + hash + "\n";
     }
 

@@ -16,15 +16,15 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record FieldValue(String json, long at, long pause) {
 
-    private static final int MAX_LENGTH = 1_000;
-    private static final long MIN_STALE_MILLIS = 5_000;
-    private static final long MAX_STALE_MILLIS = 60_000;
+    private static final int MAX_JSON_LENGTH = 1_000;
+    private static final long MIN_STALE_AGE_MILLIS = 5_000;
+    private static final long MAX_STALE_AGE_MILLIS = 60_000;
 
     /** The result of a successful search for a field. The wrapper distinguishes a null value from a missing field. */
-    record Found(@Nullable Object value) {
+    record FoundValue(@Nullable Object value) {
 
         /** Returns the value for a chart. Booleans become 1 and 0. */
-        Optional<Double> number() {
+        Optional<Double> toNumber() {
             return switch (value) {
                 case Number number -> Optional.of(number.doubleValue());
                 case Boolean bool -> Optional.of(bool ? 1.0 : 0.0);
@@ -34,55 +34,55 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /** Creates the field's next value. Replaces an overlong value with a truncated string. */
-    static FieldValue of(Found found, long at, @Nullable FieldValue before) {
+    static FieldValue of(FoundValue found, long at, @Nullable FieldValue previous) {
         String json = JsonMapper.shared().writeValueAsString(found.value());
-        if (json.length() > MAX_LENGTH) {
-            String text = found.value() instanceof String plain ? plain : json;
+        if (json.length() > MAX_JSON_LENGTH) {
+            String text = found.value() instanceof String string ? string : json;
             json = JsonMapper.shared()
-                    .writeValueAsString(text.substring(0, Math.min(text.length(), MAX_LENGTH / 2)) + "…");
+                    .writeValueAsString(text.substring(0, Math.min(text.length(), MAX_JSON_LENGTH / 2)) + "…");
         }
-        return new FieldValue(json, at, before == null ? 0 : Math.max(0, at - before.at));
+        return new FieldValue(json, at, previous == null ? 0 : Math.max(0, at - previous.at));
     }
 
     /**
      * Finds a field in a kanban with the event time {@code at}. Some connectors send only the fields that have changed.
      * If the field was omitted for that reason, returns the previous value, unless that value is newer than the kanban.
      */
-    static Optional<Found> find(
-            Map<String, @Nullable Object> metadata, String path, Optional<FieldValue> before, long at) {
+    static Optional<FoundValue> find(
+            Map<String, @Nullable Object> metadata, String path, Optional<FieldValue> previous, long at) {
         if (!PartialReadings.isUnchanged(metadata, path)) {
             return find(metadata, path);
         }
-        return before.filter(last -> last.at <= at)
-                .map(last -> new Found(JsonMapper.shared().readValue(last.json, Object.class)));
+        return previous.filter(value -> value.at <= at)
+                .map(value -> new FoundValue(JsonMapper.shared().readValue(value.json, Object.class)));
     }
 
     /** Finds a value by its dotted path. A key may itself contain dots, as in {@code DB1.speed}. */
-    static Optional<Found> find(@Nullable Object node, String path) {
-        if (node instanceof List<?> list && isBeyond(list, path.split("\\.", 2)[0])) {
-            return Optional.of(new Found(null));
+    static Optional<FoundValue> find(@Nullable Object node, String path) {
+        if (node instanceof List<?> list && isIndexBeyondEnd(list, path.split("\\.", 2)[0])) {
+            return Optional.of(new FoundValue(null));
         }
         // Try the whole path as a key first, and then ever shorter prefixes that end before a dot.
         for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
-            Optional<Found> step = child(node, path.substring(0, end));
-            if (step.isPresent()) {
-                return end == path.length() ? step : find(step.get().value(), path.substring(end + 1));
+            Optional<FoundValue> child = child(node, path.substring(0, end));
+            if (child.isPresent()) {
+                return end == path.length() ? child : find(child.get().value(), path.substring(end + 1));
             }
         }
         return Optional.empty();
     }
 
     /** An index beyond a list reads as null, so that an empty query result clears the previous row from the screen. */
-    private static boolean isBeyond(List<?> list, String key) {
+    private static boolean isIndexBeyondEnd(List<?> list, String key) {
         return key.matches("[0-9]{1,9}") && Integer.parseInt(key) >= list.size();
     }
 
-    private static Optional<Found> child(@Nullable Object node, String key) {
+    private static Optional<FoundValue> child(@Nullable Object node, String key) {
         if (node instanceof Map<?, ?> map && map.containsKey(key)) {
-            return Optional.of(new Found(map.get(key)));
+            return Optional.of(new FoundValue(map.get(key)));
         }
         if (node instanceof List<?> list && key.matches("[0-9]{1,9}")) {
-            return Optional.of(new Found(list.get(Integer.parseInt(key))));
+            return Optional.of(new FoundValue(list.get(Integer.parseInt(key))));
         }
         return Optional.empty();
     }
@@ -99,8 +99,8 @@ public record FieldValue(String json, long at, long pause) {
      * Returns a copy whose {@code pause} is at least 80 % of the previous one. Otherwise a burst from a slow sensor
      * would make its next normal pause look like an outage.
      */
-    FieldValue withSmoothedPause(@Nullable FieldValue before) {
-        return before == null ? this : new FieldValue(json, at, Math.max(pause, before.pause * 4 / 5));
+    FieldValue withSmoothedPause(@Nullable FieldValue previous) {
+        return previous == null ? this : new FieldValue(json, at, Math.max(pause, previous.pause * 4 / 5));
     }
 
     /**
@@ -109,7 +109,7 @@ public record FieldValue(String json, long at, long pause) {
      * unknown, is overdue after a minute.
      */
     public boolean isOverdue(long now) {
-        return Math.abs(now - at) > (pause == 0 ? MAX_STALE_MILLIS : Math.max(3 * pause, MIN_STALE_MILLIS));
+        return Math.abs(now - at) > (pause == 0 ? MAX_STALE_AGE_MILLIS : Math.max(3 * pause, MIN_STALE_AGE_MILLIS));
     }
 
     /**
@@ -117,6 +117,6 @@ public record FieldValue(String json, long at, long pause) {
      * minute.
      */
     public boolean isStale(long now) {
-        return Math.abs(now - at) > Math.clamp(3 * pause, MIN_STALE_MILLIS, MAX_STALE_MILLIS);
+        return Math.abs(now - at) > Math.clamp(3 * pause, MIN_STALE_AGE_MILLIS, MAX_STALE_AGE_MILLIS);
     }
 }

@@ -43,8 +43,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class FollowedKanban {
 
     private static final Logger LOG = LoggerFactory.getLogger(FollowedKanban.class);
-    private static final int MAX_KANBAN = 2_000;
-    private static final int MAX_BYTES = 4 << 20;
+    private static final int MAX_RECENT_KANBAN = 2_000;
+    private static final int MAX_RECENT_BYTES = 4 << 20;
 
     private final AtomicFile file;
     private final SeriesStore series;
@@ -55,36 +55,36 @@ public final class FollowedKanban {
      * The latest kanban of each microservice and the latest value of each field. Unlike {@link #recent}, this data is
      * saved.
      */
-    private final PageMemory memory;
+    private final LatestPageData latestData;
     /** The microservices that pages "follow": the pages receive their whole kanban, not just single fields. */
-    private Set<String> services = Set.of();
+    private Set<String> followedServices = Set.of();
 
     private Set<FieldPath> fields = Set.of();
-    private Set<FieldPath> curves = Set.of();
+    private Set<FieldPath> curveFields = Set.of();
     /** The fields that are kept separately for each "thing": the item, such as a machine, that a tile or row shows. */
     private Set<ThingField> thingFields = Set.of();
 
-    private Set<ThingField> thingCurves = Set.of();
+    private Set<ThingField> thingCurveFields = Set.of();
     /** The microservices of which pages need anything: whole kanban or single fields. */
-    private Set<String> sources = Set.of();
+    private Set<String> sourceServices = Set.of();
 
     private @Nullable Position logPosition;
-    private boolean changed;
+    private boolean hasUnsavedChanges;
 
     /**
      * The kanban that a browser has not received yet.
      *
      * @param kanban the kanban, oldest first
      * @param position the browser's position after receiving them
-     * @param missed the microservices for which the browser may have missed kanban that are no longer available
+     * @param servicesWithGap the microservices for which the browser may have missed kanban that are no longer available
      */
-    public record Updates(List<Item> kanban, long position, Set<String> missed) {}
+    public record Updates(List<PositionedKanban> kanban, long position, Set<String> servicesWithGap) {}
 
     /**
      * A kanban with its position. {@code gap} means that the browser may have missed the microservice's previous
      * kanban.
      */
-    public record Item(long position, boolean gap, ShownKanban kanban) {}
+    public record PositionedKanban(long position, boolean gap, ShownKanban kanban) {}
 
     public FollowedKanban(AtomicFile file, SeriesStore series, DataLinks links, Clock clock) {
         this.file = file;
@@ -94,35 +94,35 @@ public final class FollowedKanban {
         // Start the positions at the current time. A browser's position from before a restart is then far lower, and is
         // detected as a gap.
         long position = clock.millis() * 1_000;
-        PageMemory.Stored stored = load().orElse(new PageMemory.Stored(null, position, List.of(), Map.of(), List.of()));
+        LatestPageData.Stored stored = load().orElse(new LatestPageData.Stored(null, position, List.of(), Map.of(), List.of()));
         recent =
-                new RecentItems<>(MAX_KANBAN, MAX_BYTES, kanban -> kanban.json().length(), position);
-        memory = new PageMemory(stored);
+                new RecentItems<>(MAX_RECENT_KANBAN, MAX_RECENT_BYTES, kanban -> kanban.json().length(), position);
+        latestData = new LatestPageData(stored);
         logPosition = stored.read();
     }
 
     /** Adapts the retained data to the pages of a services.yml. Returns whether they need any data. */
     public synchronized boolean configure(ServicesFile config) {
-        services = collect(config, UserPage::followed);
+        followedServices = collect(config, UserPage::followed);
         fields = collect(
                 config,
                 page -> page.readings().stream().map(ShowItem.Reading::field).toList());
-        memory.keepOnly(services, fields);
-        curves = collect(config, UserPage::curves);
+        latestData.keepOnly(followedServices, fields);
+        curveFields = collect(config, UserPage::curves);
         thingFields = collectRepeated(config, ThingField::of);
-        thingCurves = collectRepeated(config, ThingField::curvesOf);
-        memory.things().keepOnly(thingFields);
+        thingCurveFields = collectRepeated(config, ThingField::curvesOf);
+        latestData.things().keepOnly(thingFields);
         updateCurves();
-        sources = new HashSet<>(services);
-        fields.forEach(field -> sources.add(field.service()));
-        thingFields.forEach(field -> sources.add(field.field().service()));
-        return !sources.isEmpty();
+        sourceServices = new HashSet<>(followedServices);
+        fields.forEach(field -> sourceServices.add(field.service()));
+        thingFields.forEach(field -> sourceServices.add(field.field().service()));
+        return !sourceServices.isEmpty();
     }
 
     private void updateCurves() {
-        Set<FieldPath> all = new HashSet<>(curves);
-        all.addAll(memory.things().curves(thingCurves));
-        series.keepOnly(all);
+        Set<FieldPath> allCurves = new HashSet<>(curveFields);
+        allCurves.addAll(latestData.things().curveKeys(thingCurveFields));
+        series.recordOnly(allCurves);
     }
 
     /** Returns the position of the last processed log entry, or null. */
@@ -133,83 +133,83 @@ public final class FollowedKanban {
     /**
      * Processes logged kanban up to a position. Returns whether there is anything new for subscribers.
      *
-     * @param live false while the feed catches up after a restart. Browsers may have seen these kanban already, so they
+     * @param isLive false while the feed catches up after a restart. Browsers may have seen these kanban already, so they
      *     receive only each microservice's latest kanban
      */
-    public synchronized boolean add(List<LoggedKanban> kanban, Position last, boolean live) {
-        long before = recent.position();
-        for (LoggedKanban one : kanban) {
-            List<FieldPath> shown = fields.stream()
-                    .filter(field -> field.service().equals(one.service()))
+    public synchronized boolean add(List<LoggedKanban> kanban, Position lastPosition, boolean isLive) {
+        long positionBefore = recent.position();
+        for (LoggedKanban logged : kanban) {
+            List<FieldPath> shownFields = fields.stream()
+                    .filter(field -> field.service().equals(logged.service()))
                     .toList();
             // A null entry is a receipt: it only records that a kanban was handled without an output. It has nothing to
             // show.
-            if (one.entry() != null && sources.contains(one.service())) {
-                one.content().ifPresent(content -> add(one, content, shown, live));
-                changed = true;
+            if (logged.entry() != null && sourceServices.contains(logged.service())) {
+                logged.content().ifPresent(content -> add(logged, content, shownFields, isLive));
+                hasUnsavedChanges = true;
             }
         }
-        logPosition = last;
-        return recent.position() != before;
+        logPosition = lastPosition;
+        return recent.position() != positionBefore;
     }
 
-    private void add(LoggedKanban kanban, Kanban content, List<FieldPath> shown, boolean live) {
+    private void add(LoggedKanban kanban, Kanban content, List<FieldPath> shownFields, boolean isLive) {
         long now = clock.millis();
-        long at = Math.min(
+        long eventTime = Math.min(
                 now, TagValues.eventTime(content.metadata(), kanban.trail().flow(), kanban.sentAt(clock)));
-        for (FieldPath field : shown) {
-            FieldValue.find(content.metadata(), field.path(), memory.value(field), at)
+        for (FieldPath field : shownFields) {
+            FieldValue.find(content.metadata(), field.path(), latestData.value(field), eventTime)
                     .ifPresent(found -> {
-                        memory.add(field, found, at, now);
-                        found.number().ifPresent(number -> series.add(field, at, number));
+                        latestData.add(field, found, eventTime, now);
+                        found.toNumber().ifPresent(number -> series.add(field, eventTime, number));
                     });
         }
         for (ThingField field : thingFields) {
             if (field.field().service().equals(kanban.service())) {
-                addToThing(field, content, at);
+                addToThing(field, content, eventTime);
             }
         }
-        if (services.contains(kanban.service())) {
-            ShownKanban one = kanban.toShown(content, links, clock);
-            if (live) {
-                recent.add(one);
+        if (followedServices.contains(kanban.service())) {
+            ShownKanban shownKanban = kanban.toShown(content, links, clock);
+            if (isLive) {
+                recent.add(shownKanban);
             } else {
                 recent.markGap();
             }
-            memory.add(recent.position(), one);
+            latestData.add(recent.position(), shownKanban);
         }
     }
 
     /** Finds the thing that the kanban's {@code by} field names, and updates that thing's value and chart. */
-    private void addToThing(ThingField field, Kanban content, long at) {
-        Optional<FieldValue.Found> named = FieldValue.find(content.metadata(), field.by());
+    private void addToThing(ThingField field, Kanban content, long eventTime) {
+        Optional<FieldValue.FoundValue> thingName = FieldValue.find(content.metadata(), field.by());
         // A machine's kanban may lack the field with the machine's name. Derive the name from its other metadata then.
-        if (named.isEmpty()
+        if (thingName.isEmpty()
                 && field.by().equals(Limits.MACHINE)
                 && content.metadata().containsKey("machine")) {
-            named = Optional.of(new FieldValue.Found(
+            thingName = Optional.of(new FieldValue.FoundValue(
                     MachineId.of(content.metadata(), field.field().service())));
         }
         Optional<Thing> thing =
-                named.flatMap(name -> Thing.of(JsonMapper.shared().valueToTree(name.value())));
-        Optional<FieldValue> before = thing.flatMap(one -> memory.things().value(field, one));
-        Optional<FieldValue.Found> found = field.field().path().equals(field.by())
-                ? named
-                : FieldValue.find(content.metadata(), field.field().path(), before, at);
+                thingName.flatMap(name -> Thing.of(JsonMapper.shared().valueToTree(name.value())));
+        Optional<FieldValue> previous = thing.flatMap(identified -> latestData.things().value(field, identified));
+        Optional<FieldValue.FoundValue> found = field.field().path().equals(field.by())
+                ? thingName
+                : FieldValue.find(content.metadata(), field.field().path(), previous, eventTime);
         if (thing.isEmpty() || found.isEmpty()) {
             return;
         }
-        if (memory.things().add(field, thing.get(), found.get(), at, clock.millis()) && thingCurves.contains(field)) {
+        if (latestData.things().add(field, thing.get(), found.get(), eventTime, clock.millis()) && thingCurveFields.contains(field)) {
             updateCurves();
         }
         found.get()
-                .number()
-                .ifPresent(number -> series.add(field.curve(thing.get().name()), at, number));
+                .toNumber()
+                .ifPresent(number -> series.add(field.curveKey(thing.get().name()), eventTime, number));
     }
 
     /** Returns a field's latest value for each {@link Thing}, by name. */
     public synchronized Map<String, ThingValues.Entry> values(ThingField field) {
-        return memory.things().snapshot(field);
+        return latestData.things().snapshot(field);
     }
 
     /**
@@ -217,17 +217,17 @@ public final class FollowedKanban {
      * thing from the log.
      */
     public synchronized void forget(ShowItem.Repeat repeat, String thing) {
-        memory.things().forget(ThingField.of(repeat), thing);
-        changed = true;
+        latestData.things().forget(ThingField.of(repeat), thing);
+        hasUnsavedChanges = true;
         save();
     }
 
     /** Records that log entries were skipped. */
     public synchronized void markGap() {
         recent.markGap();
-        memory.dropAll(recent.position());
+        latestData.dropAll(recent.position());
         logPosition = null;
-        changed = true;
+        hasUnsavedChanges = true;
     }
 
     public synchronized long position() {
@@ -238,33 +238,33 @@ public final class FollowedKanban {
      * Returns the subscribed microservices' kanban after a position. If some of those kanban were evicted, a
      * microservice without a buffered kanban gets its latest kanban instead.
      */
-    public synchronized Updates since(long position, Set<String> wanted) {
-        RecentItems.Since<ShownKanban> since = recent.since(position);
-        long next = since.position() - since.items().size();
-        List<Item> items = new ArrayList<>();
-        Set<String> gaps = new HashSet<>(since.gap() ? wanted : Set.of());
-        for (ShownKanban kanban : since.items()) {
-            next++;
+    public synchronized Updates since(long position, Set<String> subscribedServices) {
+        RecentItems.Slice<ShownKanban> buffered = recent.since(position);
+        long itemPosition = buffered.position() - buffered.items().size();
+        List<PositionedKanban> items = new ArrayList<>();
+        Set<String> servicesWithGap = new HashSet<>(buffered.gap() ? subscribedServices : Set.of());
+        for (ShownKanban kanban : buffered.items()) {
+            itemPosition++;
             // Only a microservice's first kanban after a gap gets the gap flag.
-            if (wanted.contains(kanban.service())) {
-                items.add(new Item(next, gaps.remove(kanban.service()), kanban.withFreshLinks(links, clock)));
+            if (subscribedServices.contains(kanban.service())) {
+                items.add(new PositionedKanban(itemPosition, servicesWithGap.remove(kanban.service()), kanban.withFreshLinks(links, clock)));
             }
         }
         // The browser's position is ahead of ours if the clock was set back during a restart.
-        long known = position > since.position() ? 0 : position;
-        for (String service : gaps) {
-            newest(service)
-                    .filter(newest -> newest.position() > known)
-                    .ifPresent(newest -> items.add(new Item(newest.position(), true, newest.kanban())));
+        long browserPosition = position > buffered.position() ? 0 : position;
+        for (String service : servicesWithGap) {
+            latestKanban(service)
+                    .filter(newest -> newest.position() > browserPosition)
+                    .ifPresent(newest -> items.add(new PositionedKanban(newest.position(), true, newest.kanban())));
         }
-        items.sort(Comparator.comparingLong(Item::position));
-        gaps.removeIf(service -> !memory.missed(service, known));
-        return new Updates(items, since.position(), gaps);
+        items.sort(Comparator.comparingLong(PositionedKanban::position));
+        servicesWithGap.removeIf(service -> !latestData.mayHaveMissed(service, browserPosition));
+        return new Updates(items, buffered.position(), servicesWithGap);
     }
 
-    public synchronized Optional<PageMemory.Newest> newest(String service) {
-        return memory.newest(service)
-                .map(one -> new PageMemory.Newest(one.position(), one.kanban().withFreshLinks(links, clock)));
+    public synchronized Optional<LatestPageData.LatestKanban> latestKanban(String service) {
+        return latestData.latestKanban(service)
+                .map(found -> new LatestPageData.LatestKanban(found.position(), found.kanban().withFreshLinks(links, clock)));
     }
 
     /**
@@ -272,47 +272,47 @@ public final class FollowedKanban {
      */
     public synchronized List<ShownKanban> recent(String service) {
         return Stream.concat(
-                        memory.newest(service).map(PageMemory.Newest::kanban).stream(),
+                        latestData.latestKanban(service).map(LatestPageData.LatestKanban::kanban).stream(),
                         recent.since(0).items().reversed().stream()
-                                .filter(one -> one.service().equals(service)))
+                                .filter(kanban -> kanban.service().equals(service)))
                 .toList();
     }
 
     public synchronized Optional<FieldValue> value(FieldPath field) {
-        return memory.value(field);
+        return latestData.value(field);
     }
 
-    public synchronized void erase(Predicate<ShownKanban> erased) {
+    public synchronized void erase(Predicate<ShownKanban> shouldErase) {
         // The buffer can't remove single items, so markGap discards all of them.
-        if (recent.since(0).items().stream().anyMatch(erased)) {
+        if (recent.since(0).items().stream().anyMatch(shouldErase)) {
             recent.markGap();
         }
-        memory.erase(erased, fields);
+        latestData.erase(shouldErase, fields);
         // Always save, because the file may hold a matching kanban that is no longer in memory.
-        changed = true;
+        hasUnsavedChanges = true;
         save();
     }
 
     /** Saves the charts before the log position, so that a crash in between repeats values rather than losing them. */
     public synchronized void save() {
         // The log position advances without marking the state as changed, so always save if there is a position.
-        if (!changed && logPosition == null) {
+        if (!hasUnsavedChanges && logPosition == null) {
             return;
         }
         try {
             series.save();
-            file.write(JsonText.escapeSurrogates(JsonMapper.shared().writeValueAsString(memory.stored(logPosition))));
-            changed = false;
+            file.write(JsonText.escapeSurrogates(JsonMapper.shared().writeValueAsString(latestData.toStored(logPosition))));
+            hasUnsavedChanges = false;
         } catch (IOException e) {
             LOG.warn("the values and curves of the pages can't be saved beside {}: {}", file, e.toString());
         }
     }
 
-    private Optional<PageMemory.Stored> load() {
+    private Optional<LatestPageData.Stored> load() {
         try {
             return Optional.of(file.read())
                     .filter(text -> !text.isEmpty())
-                    .map(text -> JsonMapper.shared().readValue(text, PageMemory.Stored.class));
+                    .map(text -> JsonMapper.shared().readValue(text, LatestPageData.Stored.class));
         } catch (IOException | JacksonException e) {
             LOG.warn("pages begin without values, because {} can't be read: {}", file, e.getClass());
             return Optional.empty();
@@ -320,15 +320,15 @@ public final class FollowedKanban {
     }
 
     private static Set<ThingField> collectRepeated(
-            ServicesFile file, Function<ShowItem.Repeat, List<ThingField>> ofRepeat) {
+            ServicesFile file, Function<ShowItem.Repeat, List<ThingField>> fieldsOfRepeat) {
         return collect(file, UserPage::repeats).stream()
-                .flatMap(repeat -> ofRepeat.apply(repeat).stream())
+                .flatMap(repeat -> fieldsOfRepeat.apply(repeat).stream())
                 .collect(Collectors.toSet());
     }
 
-    private static <T> Set<T> collect(ServicesFile file, Function<UserPage, Collection<T>> ofPage) {
+    private static <T> Set<T> collect(ServicesFile file, Function<UserPage, Collection<T>> itemsOfPage) {
         return file.pages().values().stream()
-                .flatMap(page -> ofPage.apply(page).stream())
+                .flatMap(page -> itemsOfPage.apply(page).stream())
                 .collect(Collectors.toSet());
     }
 }

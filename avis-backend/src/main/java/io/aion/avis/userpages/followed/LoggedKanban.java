@@ -33,7 +33,7 @@ public record LoggedKanban(
         @Nullable LogEntry entry) {
 
     /** Limits the file links per kanban. Each link must be signed, and a kanban may list 10,000 files. */
-    private static final int MAX_FILES = 100;
+    private static final int MAX_FILE_LINKS = 100;
 
     /**
      * Parses a log entry. Returns one item for an output, one for each handled kanban that a receipt lists, and none
@@ -57,7 +57,7 @@ public record LoggedKanban(
         }
     }
 
-    public int bytes() {
+    public int sizeInBytes() {
         return entry == null ? 0 : entry.size();
     }
 
@@ -65,7 +65,7 @@ public record LoggedKanban(
     public Optional<Kanban> content() {
         try {
             return Optional.ofNullable(entry)
-                    .map(one -> KanbanCodec.decode(one.properties().getContentType(), one.body(), KanbanLimits.STANDARD)
+                    .map(logEntry -> KanbanCodec.decode(logEntry.properties().getContentType(), logEntry.body(), KanbanLimits.STANDARD)
                             .kanban());
         } catch (BadKanban e) {
             return Optional.empty();
@@ -91,10 +91,10 @@ public record LoggedKanban(
         ArrayNode files = json.putArray("files");
         String folder = kanban.dataPath().isEmpty() ? service + "_" + key.number() : kanban.dataPath();
         kanban.fileList().stream()
-                .limit(MAX_FILES)
+                .limit(MAX_FILE_LINKS)
                 .forEach(file -> files.addObject()
                         .put("name", file.substring(file.lastIndexOf('/') + 1))
-                        .put("url", ShownKanban.url(links, file.startsWith("/") ? file : folder + "/" + file)));
+                        .put("url", ShownKanban.signedUrl(links, file.startsWith("/") ? file : folder + "/" + file)));
         return new ShownKanban(service, JsonMapper.shared().writeValueAsString(json), sentAt(clock));
     }
 }

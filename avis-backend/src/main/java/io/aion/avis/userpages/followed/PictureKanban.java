@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The kanban that a {@code picture} entry of a dashboard displays: an image file, with metadata for its caption. */
 public final class PictureKanban {
 
-    private static final Pattern PICTURE = Pattern.compile("(?is).*\\.(jpe?g|png|gif|webp|avif|bmp)");
+    private static final Pattern PICTURE_FILE_NAME = Pattern.compile("(?is).*\\.(jpe?g|png|gif|webp|avif|bmp)");
 
     private final JsonNode json;
     private final long sentAt;
@@ -31,36 +31,36 @@ public final class PictureKanban {
     }
 
     /** Returns the absolute paths of the kanban's files. */
-    public List<String> files(Path data) {
+    public List<String> files(Path dataDir) {
         return json.path("files")
                 .valueStream()
-                .map(ShownKanban::path)
-                .map(path -> path.startsWith("/") ? path : data + "/" + path)
+                .map(ShownKanban::filePath)
+                .map(path -> path.startsWith("/") ? path : dataDir + "/" + path)
                 .toList();
     }
 
     /** Returns the data for the browser: only the first picture and the caption's fields, and no other metadata. */
-    public ObjectNode toJson(List<String> caption) {
-        ObjectNode shown = JsonMapper.shared()
+    public ObjectNode toJson(List<String> captionFields) {
+        ObjectNode result = JsonMapper.shared()
                 .createObjectNode()
                 .put("id", id())
                 .put("at", sentAt)
-                .put("url", url().orElse(""));
+                .put("url", firstPictureUrl().orElse(""));
         Object metadata = JsonMapper.shared().treeToValue(metadata(), Object.class);
-        ArrayNode fields = shown.putArray("caption");
-        for (String field : caption) {
+        ArrayNode captionJson = result.putArray("caption");
+        for (String field : captionFields) {
             FieldValue.find(metadata, field)
-                    .ifPresent(found -> fields.addObject()
+                    .ifPresent(found -> captionJson.addObject()
                             .put("field", field)
                             .put("json", FieldValue.of(found, sentAt, null).json()));
         }
-        return shown;
+        return result;
     }
 
-    private Optional<String> url() {
+    private Optional<String> firstPictureUrl() {
         return json.path("files")
                 .valueStream()
-                .filter(file -> PICTURE.matcher(file.path("name").asString()).matches())
+                .filter(file -> PICTURE_FILE_NAME.matcher(file.path("name").asString()).matches())
                 .map(file -> file.path("url").asString())
                 .findFirst();
     }

@@ -10,16 +10,16 @@ public final class RecentItems<T> {
 
     private final int maxItems;
     private final long maxBytes;
-    private final ToIntFunction<T> size;
+    private final ToIntFunction<T> sizeOf;
     private final Deque<T> items = new ArrayDeque<>();
-    private long bytes;
+    private long totalBytes;
     private long position;
 
     /** Creates an empty buffer whose first item will follow {@code position}. */
-    public RecentItems(int maxItems, long maxBytes, ToIntFunction<T> size, long position) {
+    public RecentItems(int maxItems, long maxBytes, ToIntFunction<T> sizeOf, long position) {
         this.maxItems = maxItems;
         this.maxBytes = maxBytes;
-        this.size = size;
+        this.sizeOf = sizeOf;
         this.position = position;
     }
 
@@ -29,21 +29,21 @@ public final class RecentItems<T> {
      * @param position the position of the last item
      * @param gap whether some of the requested items were already evicted
      */
-    public record Since<T>(List<T> items, long position, boolean gap) {}
+    public record Slice<T>(List<T> items, long position, boolean gap) {}
 
     public void add(T item) {
         items.addLast(item);
         position++;
-        bytes += size.applyAsInt(item);
-        while (items.size() > maxItems || bytes > maxBytes) {
-            bytes -= size.applyAsInt(items.removeFirst());
+        totalBytes += sizeOf.applyAsInt(item);
+        while (items.size() > maxItems || totalBytes > maxBytes) {
+            totalBytes -= sizeOf.applyAsInt(items.removeFirst());
         }
     }
 
     /** Discards all items, so that every reader detects a gap. */
     public void markGap() {
         items.clear();
-        bytes = 0;
+        totalBytes = 0;
         position++;
     }
 
@@ -52,11 +52,11 @@ public final class RecentItems<T> {
     }
 
     /** Returns the items after a position. If there is a gap, returns all items in the buffer. */
-    public Since<T> since(long last) {
-        long behind = position - last;
-        boolean gap = behind < 0 || behind > items.size();
+    public Slice<T> since(long lastSeenPosition) {
+        long unseenCount = position - lastSeenPosition;
+        boolean hasGap = unseenCount < 0 || unseenCount > items.size();
         List<T> newer =
-                items.reversed().stream().limit(gap ? items.size() : behind).toList();
-        return new Since<>(newer.reversed(), position, gap);
+                items.reversed().stream().limit(hasGap ? items.size() : unseenCount).toList();
+        return new Slice<>(newer.reversed(), position, hasGap);
     }
 }

@@ -17,13 +17,13 @@ import tools.jackson.databind.node.ObjectNode;
 public record ShownKanban(String service, String json, long finished) {
 
     /** Returns the signed URL at which a page can load a file. */
-    static String url(DataLinks links, String path) {
+    static String signedUrl(DataLinks links, String path) {
         String link = links.urlFor(path);
         return "/aion/file" + link.substring(link.indexOf('?'));
     }
 
     /** Extracts the path from an entry of {@code files}. It is absolute, or relative to {@code AION_HOME/Data}. */
-    static String path(JsonNode file) {
+    static String filePath(JsonNode file) {
         return URLDecoder.decode(
                 file.path("url").asString().replaceFirst(".*?path=([^&]*).*", "$1"), StandardCharsets.UTF_8);
     }
@@ -44,7 +44,7 @@ public record ShownKanban(String service, String json, long finished) {
         }
         JsonNode kanban = JsonMapper.shared().readTree(json);
         for (JsonNode file : kanban.path("files")) {
-            ((ObjectNode) file).put("url", url(links, path(file)));
+            ((ObjectNode) file).put("url", signedUrl(links, filePath(file)));
         }
         return new ShownKanban(service, kanban.toString(), finished);
     }

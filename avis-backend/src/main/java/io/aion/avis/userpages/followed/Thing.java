@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record Thing(String name, String json) {
 
-    private static final int MAX_NAME = 200;
+    private static final int MAX_NAME_LENGTH = 200;
 
     /** Creates an item from a scalar of 1 to 200 characters. Returns empty for any other value. */
     public static Optional<Thing> of(JsonNode value) {
@@ -20,7 +20,7 @@ public record Thing(String name, String json) {
         }
         // Strip a zero fraction, so that 7.0 and 7 are the same item.
         String name = value.isNumber() ? value.asString().replaceFirst("\\.0+$", "") : value.asString();
-        return name.isEmpty() || name.length() > MAX_NAME
+        return name.isEmpty() || name.length() > MAX_NAME_LENGTH
                 ? Optional.empty()
                 : Optional.of(new Thing(name, value.toString()));
     }

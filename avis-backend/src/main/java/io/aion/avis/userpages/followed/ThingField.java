@@ -16,13 +16,13 @@ import java.util.stream.Stream;
  */
 public record ThingField(FieldPath field, String by) {
 
-    /** Returns the fields of all values and curves, and the {@link #name} field for each {@code tags} entry. */
+    /** Returns the fields of all values and curves, and the {@link #nameField} field for each {@code tags} entry. */
     public static List<ThingField> of(ShowItem.Repeat repeat) {
         return Stream.concat(
                         ShowItem.ofType(ShowItem.Reading.class, repeat.show()).stream()
                                 .map(reading -> new ThingField(reading.field(), repeat.by())),
                         ShowItem.ofType(ShowItem.Tags.class, repeat.show()).stream()
-                                .map(tags -> name(tags.service(), repeat.by())))
+                                .map(tags -> nameField(tags.service(), repeat.by())))
                 .distinct()
                 .toList();
     }
@@ -31,7 +31,7 @@ public record ThingField(FieldPath field, String by) {
      * Returns the field that holds a thing's name, which is the {@code by} field itself. Every kanban about a thing has
      * this field, so its last update tells when the thing last sent a kanban.
      */
-    public static ThingField name(String service, String by) {
+    public static ThingField nameField(String service, String by) {
         return new ThingField(new FieldPath(service, by), by);
     }
 
@@ -44,7 +44,7 @@ public record ThingField(FieldPath field, String by) {
     }
 
     /** Returns the key under which one thing's curve is stored, such as {@code reading.temp[fridge=f07]}. */
-    public FieldPath curve(String thing) {
-        return new FieldPath(field.service(), field.path() + "[" + by + "=" + thing + "]");
+    public FieldPath curveKey(String thingName) {
+        return new FieldPath(field.service(), field.path() + "[" + by + "=" + thingName + "]");
     }
 }

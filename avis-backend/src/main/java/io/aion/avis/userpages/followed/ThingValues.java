@@ -25,11 +25,11 @@ public final class ThingValues {
     public static final int MAX_THINGS = 500;
 
     /** At the limit, a new thing replaces a thing that has been silent this long, such as a finished order. */
-    private static final Duration REPLACED_AFTER = Duration.ofHours(1);
+    private static final Duration MIN_SILENCE_TO_EVICT = Duration.ofHours(1);
 
     /**
      * The entries of each field, by thing name in order of arrival. Only the earliest things get a chart (see
-     * {@link #curves}). This order thus keeps a new thing from taking the chart of an older thing.
+     * {@link #curveKeys}). This order thus keeps a new thing from taking the chart of an older thing.
      */
     private final Map<ThingField, Map<String, Entry>> byField = new HashMap<>();
 
@@ -39,13 +39,13 @@ public final class ThingValues {
     record Stored(ThingField field, List<Entry> entries) {}
 
     ThingValues(List<Stored> stored) {
-        stored.forEach(one -> one.entries()
-                .forEach(entry -> entries(one.field()).put(entry.thing().name(), entry)));
+        stored.forEach(storedField -> storedField.entries()
+                .forEach(entry -> entries(storedField.field()).put(entry.thing().name(), entry)));
     }
 
-    List<Stored> stored() {
+    List<Stored> toStored() {
         return byField.entrySet().stream()
-                .map(one -> new Stored(one.getKey(), List.copyOf(one.getValue().values())))
+                .map(entry -> new Stored(entry.getKey(), List.copyOf(entry.getValue().values())))
                 .toList();
     }
 
@@ -57,17 +57,17 @@ public final class ThingValues {
      * Stores a value, unless it is outdated or the limit leaves no space for its thing. Returns whether a new thing was
      * added. Times are in epoch milliseconds.
      */
-    boolean add(ThingField field, Thing thing, FieldValue.Found found, long at, long now) {
+    boolean add(ThingField field, Thing thing, FieldValue.FoundValue found, long at, long now) {
         Map<String, Entry> entries = entries(field);
-        Entry before = entries.get(thing.name());
+        Entry existing = entries.get(thing.name());
         // A new thing needs a free slot. A known thing takes the value only if the value is not outdated.
-        if (before == null ? !freeSlot(entries, now) : !before.value().isReplacedBy(at, now)) {
+        if (existing == null ? !tryFreeSlot(entries, now) : !existing.value().isReplacedBy(at, now)) {
             return false;
         }
-        FieldValue last = before == null ? null : before.value();
+        FieldValue previousValue = existing == null ? null : existing.value();
         entries.put(
-                thing.name(), new Entry(thing, FieldValue.of(found, at, last).withSmoothedPause(last)));
-        return before == null;
+                thing.name(), new Entry(thing, FieldValue.of(found, at, previousValue).withSmoothedPause(previousValue)));
+        return existing == null;
     }
 
     Optional<FieldValue> value(ThingField field, Thing thing) {
@@ -82,26 +82,26 @@ public final class ThingValues {
      * Returns the keys of the charts to record. Each field gets an equal share of the maximum number of charts, and
      * uses it for its earliest things.
      */
-    Set<FieldPath> curves(Set<ThingField> fields) {
+    Set<FieldPath> curveKeys(Set<ThingField> fields) {
         return fields.stream()
                 .flatMap(field -> entries(field).keySet().stream()
                         .limit(ShowItem.Repeat.MAX_CURVES / fields.size())
-                        .map(field::curve))
+                        .map(field::curveKey))
                 .collect(Collectors.toSet());
     }
 
-    void forget(Collection<ThingField> fields, String thing) {
-        fields.forEach(field -> entries(field).remove(thing));
+    void forget(Collection<ThingField> fields, String thingName) {
+        fields.forEach(field -> entries(field).remove(thingName));
     }
 
     /**
      * Erases the values that match a request to erase personal data. Each value is tested as a kanban that consists of
      * the value and its thing's name.
      */
-    void erase(Predicate<ShownKanban> erased) {
+    void erase(Predicate<ShownKanban> shouldErase) {
         byField.forEach((field, entries) -> entries.values().removeIf(entry -> {
             String json = "[" + entry.thing().json() + "," + entry.value().json() + "]";
-            return erased.test(
+            return shouldErase.test(
                     new ShownKanban(field.field().service(), json, entry.value().at()));
         }));
     }
@@ -111,12 +111,12 @@ public final class ThingValues {
     }
 
     /** Evicts a long-silent thing if the limit is reached, and returns whether another thing fits. */
-    private static boolean freeSlot(Map<String, Entry> entries, long now) {
+    private static boolean tryFreeSlot(Map<String, Entry> entries, long now) {
         if (entries.size() >= MAX_THINGS) {
             Entry oldest = Collections.min(
                     entries.values(),
                     Comparator.comparingLong(entry -> entry.value().at()));
-            if (now - oldest.value().at() > REPLACED_AFTER.toMillis()) {
+            if (now - oldest.value().at() > MIN_SILENCE_TO_EVICT.toMillis()) {
                 entries.remove(oldest.thing().name());
             }
         }

@@ -6,19 +6,19 @@ import java.time.Duration;
 /** Wakes the WebSocket threads of all pages. It carries no data: each thread fetches its own updates. */
 public final class ChangeSignal {
 
-    private long count;
+    private long signalCount;
 
     public synchronized void raise() {
-        count++;
+        signalCount++;
         notifyAll();
     }
 
     /**
-     * Waits until the signal count differs from {@code seen}, or the timeout expires. Returns the current count, which
+     * Waits until the signal count differs from {@code lastSeenCount}, or the timeout expires. Returns the current count, which
      * the caller passes to its next call.
      */
-    public synchronized long await(long seen, Duration timeout) throws InterruptedException {
-        Monitors.await(this, timeout, () -> count != seen);
-        return count;
+    public synchronized long await(long lastSeenCount, Duration timeout) throws InterruptedException {
+        Monitors.await(this, timeout, () -> signalCount != lastSeenCount);
+        return signalCount;
     }
 }

@@ -38,7 +38,7 @@ public final class KanbanFeed implements AutoCloseable {
      * The settings of the feed's own log reader. It delays socket reads by 5 ms to gather entries, but does not wait
      * for a batch to fill. The shared reader batches entries for up to 25 ms, which would delay replies.
      */
-    private static final LogReaderSettings SETTINGS = new LogReaderSettings(
+    private static final LogReaderSettings READER_SETTINGS = new LogReaderSettings(
             Names.LOG,
             // The prefetch count, and the read delay.
             256,
@@ -53,7 +53,7 @@ public final class KanbanFeed implements AutoCloseable {
             Duration.ofSeconds(2));
 
     /** How long to keep reading after the last use, so that a briefly disconnected browser still gets its replies. */
-    private static final Duration LINGER = Duration.ofMinutes(2);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
     /**
      * The interval between saves. It is long to limit flash wear. After a crash, unsaved data is read again from the
      * log.
@@ -62,51 +62,51 @@ public final class KanbanFeed implements AutoCloseable {
     /** How far back to start, because microservices may send before the feed first starts. */
     private static final Duration LOOK_BACK = Duration.ofMinutes(1);
     /** The feed has caught up when it reads a kanban younger than this. */
-    private static final Duration CAUGHT_UP_AGE = Duration.ofSeconds(2);
+    private static final Duration MAX_CAUGHT_UP_AGE = Duration.ofSeconds(2);
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
-    private static final int MAX_KANBAN = 2_000;
-    private static final int MAX_BYTES = 4 << 20;
+    private static final int MAX_RECENT_KANBAN = 2_000;
+    private static final int MAX_RECENT_BYTES = 4 << 20;
 
     private final PageDependencies dependencies;
-    private final Supplier<ServicesFile> file;
+    private final Supplier<ServicesFile> servicesFile;
     private final FollowedKanban followed;
     private final ChangeSignal changes;
     private final DataLinks links;
     private final Clock clock;
     /**
-     * The recent kanban. A fast flow may end before its sender has received the flow's id and calls {@link #expect}.
+     * The recent kanban. A fast flow may end before its sender has received the flow's id and calls {@link #trackReply}.
      */
-    private final RecentItems<LoggedKanban> recent = new RecentItems<>(MAX_KANBAN, MAX_BYTES, LoggedKanban::bytes, 0);
+    private final RecentItems<LoggedKanban> recent = new RecentItems<>(MAX_RECENT_KANBAN, MAX_RECENT_BYTES, LoggedKanban::sizeInBytes, 0);
     /**
      * The replies by page name. They are separate, so that a page can neither read nor evict another page's replies.
      */
-    private final Map<String, FlowAnswers> answers = new HashMap<>();
+    private final Map<String, FlowReplies> repliesByPage = new HashMap<>();
 
     private @Nullable LogReader reader;
     private @Nullable LogFollower follower;
-    private long lastUsed = System.nanoTime() - LINGER.toNanos();
-    private long lastSave = System.nanoTime();
-    private int waiters;
+    private long lastUsedNanos = System.nanoTime() - IDLE_TIMEOUT.toNanos();
+    private long lastSaveNanos = System.nanoTime();
+    private int replyWaiters;
     /** Whether the reader is connected and has caught up. */
-    private boolean reading;
+    private boolean isUpToDate;
 
     private boolean closed;
     /** Whether any page displays data, so that the feed reads even without a browser. */
-    private volatile boolean continuous;
+    private volatile boolean readsContinuously;
 
     KanbanFeed(
-            PageDependencies dependencies, Supplier<ServicesFile> file, FollowedKanban followed, ChangeSignal changes) {
+            PageDependencies dependencies, Supplier<ServicesFile> servicesFile, FollowedKanban followed, ChangeSignal changes) {
         this.dependencies = dependencies;
-        this.file = file;
+        this.servicesFile = servicesFile;
         this.followed = followed;
         this.changes = changes;
         clock = dependencies.clock();
         links = new DataLinks(dependencies.token(), clock);
     }
 
-    public ServicesFile file() {
-        return file.get();
+    public ServicesFile servicesFile() {
+        return servicesFile.get();
     }
 
     /**
@@ -114,33 +114,33 @@ public final class KanbanFeed implements AutoCloseable {
      * second.
      */
     public void tick() {
-        continuous = followed.configure(file());
-        if (continuous) {
+        readsContinuously = followed.configure(servicesFile());
+        if (readsContinuously) {
             startReader();
         } else {
             stopReader(false);
         }
-        if (System.nanoTime() - lastSave >= SAVE_INTERVAL.toNanos()) {
-            lastSave = System.nanoTime();
+        if (System.nanoTime() - lastSaveNanos >= SAVE_INTERVAL.toNanos()) {
+            lastSaveNanos = System.nanoTime();
             followed.save();
         }
     }
 
     /** Starts the reader or keeps it running for a browser. Returns whether the feed has caught up. */
-    public synchronized boolean use() {
-        lastUsed = System.nanoTime();
+    public synchronized boolean keepAlive() {
+        lastUsedNanos = System.nanoTime();
         startReader();
-        return reading;
+        return isUpToDate;
     }
 
     private synchronized void startReader() {
         if (follower == null && !closed) {
-            LogReader fresh = new LogReader(dependencies.rabbitMq(), "avis-backend pages", SETTINGS);
-            if (waiters > 0) {
-                fresh.disableDelay();
+            LogReader newReader = new LogReader(dependencies.rabbitMq(), "avis-backend pages", READER_SETTINGS);
+            if (replyWaiters > 0) {
+                newReader.disableDelay();
             }
-            reader = fresh;
-            follower = new LogFollower(fresh, new FeedHandler(continuous), clock);
+            reader = newReader;
+            follower = new LogFollower(newReader, new FeedHandler(readsContinuously), clock);
             // New threads would otherwise inherit the class loader of a page's web server, which may stop before them.
             Thread starter = Thread.ofVirtual().unstarted(follower::start);
             starter.setContextClassLoader(KanbanFeed.class.getClassLoader());
@@ -149,10 +149,10 @@ public final class KanbanFeed implements AutoCloseable {
     }
 
     /** Waits up to five seconds for the feed to catch up, so that no reply can be missed. Returns whether it has. */
-    public boolean awaitReading() throws InterruptedException {
+    public boolean awaitUpToDate() throws InterruptedException {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         // With a count of -1, the first wait for a change signal returns at once.
-        for (long seen = -1; !use(); seen = changes.await(seen, Duration.ofNanos(deadline - System.nanoTime()))) {
+        for (long signalCount = -1; !keepAlive(); signalCount = changes.await(signalCount, Duration.ofNanos(deadline - System.nanoTime()))) {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
             }
@@ -161,30 +161,30 @@ public final class KanbanFeed implements AutoCloseable {
     }
 
     /** Registers the start or end of a wait for a reply. The read delay is disabled while any browser waits. */
-    public synchronized void trackWaiter(boolean begins) {
-        waiters += begins ? 1 : -1;
-        if (reader != null && begins && waiters == 1) {
+    public synchronized void trackWaiter(boolean isWaiting) {
+        replyWaiters += isWaiting ? 1 : -1;
+        if (reader != null && isWaiting && replyWaiters == 1) {
             reader.disableDelay();
-        } else if (reader != null && waiters == 0) {
+        } else if (reader != null && replyWaiters == 0) {
             reader.enableDelay();
         }
     }
 
     /** Starts waiting for a flow's reply, and checks the kanban of that flow that have already arrived. */
-    public synchronized void expect(UserPage page, AskedFlow flow) {
-        FlowAnswers replies = answers.computeIfAbsent(
+    public synchronized void trackReply(UserPage page, ReplyTracker tracker) {
+        FlowReplies replies = repliesByPage.computeIfAbsent(
                 page.name(),
-                _ -> new FlowAnswers(kanban -> kanban.content().map(content -> kanban.toShown(content, links, clock))));
-        replies.expect(flow);
-        InstanceRoutes routes = InstanceRoutes.of(file());
+                _ -> new FlowReplies(kanban -> kanban.content().map(content -> kanban.toShown(content, links, clock))));
+        replies.track(tracker);
+        InstanceRoutes routes = InstanceRoutes.of(servicesFile());
         recent.since(0).items().stream()
-                .filter(kanban -> kanban.trail().flow().equals(flow.id()))
+                .filter(kanban -> kanban.trail().flow().equals(tracker.flowId()))
                 .forEach(kanban -> replies.onKanban(kanban, routes));
     }
 
     /** Returns a flow's result, or empty if the flow is still running or belongs to another page. */
-    public synchronized Optional<FlowAnswers.Answer> answer(UserPage page, String flow) {
-        return Optional.ofNullable(answers.get(page.name())).flatMap(replies -> replies.answer(flow));
+    public synchronized Optional<FlowReplies.FlowResult> flowResult(UserPage page, String flowId) {
+        return Optional.ofNullable(repliesByPage.get(page.name())).flatMap(replies -> replies.result(flowId));
     }
 
     @Override
@@ -198,52 +198,52 @@ public final class KanbanFeed implements AutoCloseable {
      * permanently.
      */
     private void stopReader(boolean closing) {
-        LogFollower ending;
+        LogFollower followerToClose;
         synchronized (this) {
             closed |= closing;
-            ending = follower;
-            if (ending == null || !closing && isUsed()) {
+            followerToClose = follower;
+            if (followerToClose == null || !closing && isRecentlyUsed()) {
                 return;
             }
             follower = null;
             reader = null;
-            reading = false;
+            isUpToDate = false;
             recent.markGap();
-            answers.clear();
+            repliesByPage.clear();
         }
-        ending.close();
-        if (!continuous) {
+        followerToClose.close();
+        if (!readsContinuously) {
             followed.markGap();
         }
     }
 
-    private synchronized boolean isUsed() {
-        return System.nanoTime() - lastUsed < LINGER.toNanos();
+    private synchronized boolean isRecentlyUsed() {
+        return System.nanoTime() - lastUsedNanos < IDLE_TIMEOUT.toNanos();
     }
 
     /** Passes kanban to the flows that pages are waiting for, and returns whether one of these flows has ended. */
     private synchronized boolean collectReplies(List<LoggedKanban> kanban) {
-        if (!isUsed()) {
+        if (!isRecentlyUsed()) {
             recent.markGap();
-            answers.clear();
+            repliesByPage.clear();
             return false;
         }
-        boolean changed = false;
-        for (LoggedKanban one : kanban) {
-            recent.add(one);
-            for (FlowAnswers replies : answers.values()) {
-                changed |= replies.onKanban(one, InstanceRoutes.of(file()));
+        boolean hasFlowEnded = false;
+        for (LoggedKanban logged : kanban) {
+            recent.add(logged);
+            for (FlowReplies replies : repliesByPage.values()) {
+                hasFlowEnded |= replies.onKanban(logged, InstanceRoutes.of(servicesFile()));
             }
         }
-        return changed;
+        return hasFlowEnded;
     }
 
-    private void setReading(boolean now) {
+    private void setUpToDate(boolean value) {
         synchronized (this) {
-            if (reading == now) {
+            if (isUpToDate == value) {
                 return;
             }
-            reading = now && follower != null;
+            isUpToDate = value && follower != null;
         }
         changes.raise();
     }
@@ -254,51 +254,51 @@ public final class KanbanFeed implements AutoCloseable {
          * Where to start reading if there is no saved position. Once the log has been opened, "now" is replaced by a
          * fixed time. A reconnect then does not skip the kanban that RabbitMQ accepted meanwhile.
          */
-        private Start first;
+        private Start initialStart;
         /** Whether the backlog from before the start has been read. */
         private boolean caughtUp;
 
-        FeedHandler(boolean withPast) {
-            first = withPast ? new Start.Since(clock.instant().minus(LOOK_BACK)) : new Start.Now();
-            caughtUp = !withPast;
-            if (!withPast) {
+        FeedHandler(boolean shouldLookBack) {
+            initialStart = shouldLookBack ? new Start.Since(clock.instant().minus(LOOK_BACK)) : new Start.Now();
+            caughtUp = !shouldLookBack;
+            if (!shouldLookBack) {
                 followed.markGap();
             }
         }
 
         @Override
-        public Start start() {
-            Position last = followed.logPosition();
-            return last == null
-                    ? first
-                    : new Start.After(last, new Start.Since(clock.instant().minus(LOOK_BACK)));
+        public Start startPoint() {
+            Position savedPosition = followed.logPosition();
+            return savedPosition == null
+                    ? initialStart
+                    : new Start.After(savedPosition, new Start.Since(clock.instant().minus(LOOK_BACK)));
         }
 
         @Override
-        public void recreated() {
+        public void onRecreated() {
             followed.markGap();
         }
 
         @Override
-        public void opened(long missed) {
-            if (first instanceof Start.Now) {
-                first = new Start.Since(clock.instant());
+        public void onOpened(long missedEntries) {
+            if (initialStart instanceof Start.Now) {
+                initialStart = new Start.Since(clock.instant());
             }
-            if (missed > 0) {
+            if (missedEntries > 0) {
                 followed.markGap();
             }
-            setReading(caughtUp);
+            setUpToDate(caughtUp);
         }
 
         @Override
-        public void idle() {
+        public void onIdle() {
             caughtUp = true;
-            setReading(true);
+            setUpToDate(true);
         }
 
         @Override
-        public void interrupted() {
-            setReading(false);
+        public void onFailure() {
+            setUpToDate(false);
         }
 
         @Override
@@ -312,8 +312,8 @@ public final class KanbanFeed implements AutoCloseable {
             }
             if (!caughtUp
                     && !kanban.isEmpty()
-                    && clock.millis() - kanban.getLast().sentAt(clock) < CAUGHT_UP_AGE.toMillis()) {
-                idle();
+                    && clock.millis() - kanban.getLast().sentAt(clock) < MAX_CAUGHT_UP_AGE.toMillis()) {
+                onIdle();
             }
         }
     }

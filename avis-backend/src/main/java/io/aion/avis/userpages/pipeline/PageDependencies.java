@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param servicesDir {@code AION_SERVICES_DIR}, which contains the pages' folders
  * @param allowedHosts {@code aion.api.allowed-hosts}
- * @param built the files of avis-frontend, which include the dashboards ("screens") that AION generates
+ * @param frontendFiles the files of avis-frontend, which include the dashboards ("screens") that AION generates
  */
 public record PageDependencies(
         AionHome home,
@@ -25,15 +25,15 @@ public record PageDependencies(
         List<String> allowedHosts,
         ApiToken token,
         BrokerAddress rabbitMq,
-        ServiceLocations services,
+        ServiceLocations serviceLocations,
         TroubleReader troubles,
         PageSignIn signIn,
-        PageFiles built,
+        PageFiles frontendFiles,
         AuditLog audit,
         Clock clock) {
 
     /** Returns the folder for the pages' persistent state. */
-    public Path folder() {
+    public Path stateFolder() {
         return home.root().resolve("avis").resolve("pages");
     }
 }

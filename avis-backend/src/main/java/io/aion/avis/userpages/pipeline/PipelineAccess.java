@@ -31,25 +31,25 @@ public record PipelineAccess(
         implements AutoCloseable {
 
     /** Creates the components without connecting them. */
-    public static PipelineAccess of(PageDependencies deps, Supplier<ServicesFile> file, SeriesStore series) {
+    public static PipelineAccess of(PageDependencies deps, Supplier<ServicesFile> servicesFile, SeriesStore series) {
         ChangeSignal changes = new ChangeSignal();
         ServiceCalls calls = new ServiceCalls(deps);
         FollowedKanban followed = new FollowedKanban(
                 AtomicFile.secret(stateFile(deps)), series, new DataLinks(deps.token(), deps.clock()), deps.clock());
-        SeenAlarms seen = new SeenAlarms(new AtomicFile(deps.folder().resolve("seen-alarms.json")));
+        SeenAlarms legacyAcks = new SeenAlarms(new AtomicFile(deps.stateFolder().resolve("seen-alarms.json")));
         return new PipelineAccess(
                 changes,
                 calls,
                 series,
                 followed,
-                new KanbanFeed(deps, file, followed, changes),
+                new KanbanFeed(deps, servicesFile, followed, changes),
                 new TopicWatches(calls, changes),
-                new PlantWatch(calls, deps.troubles(), changes, seen));
+                new PlantWatch(calls, deps.troubles(), changes, legacyAcks));
     }
 
     /** Returns the file that stores the latest kanban and values. */
     public static Path stateFile(PageDependencies deps) {
-        return deps.folder().resolve("followed.json");
+        return deps.stateFolder().resolve("followed.json");
     }
 
     @Override

@@ -25,11 +25,11 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class PlantWatch implements AutoCloseable {
 
-    private static final Duration ALARM_INTERVAL = Duration.ofMillis(500);
+    private static final Duration ALARM_POLL_INTERVAL = Duration.ofMillis(500);
     /** The same interval at which the device evaluates its health. */
-    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(2);
-    /** Polling stops after this long without use. An open screen calls {@link #use} at least with each heartbeat. */
-    private static final Duration LINGER = Duration.ofSeconds(10);
+    private static final Duration HEALTH_POLL_INTERVAL = Duration.ofSeconds(2);
+    /** Polling stops after this long without use. An open screen calls {@link #keepAlive} at least with each heartbeat. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * The AION services that supply health data. While one of them has an alert itself, the alerts about microservices
@@ -39,30 +39,30 @@ public final class PlantWatch implements AutoCloseable {
     private static final Set<String> HEALTH_SOURCES = Set.of("service-broker", "send-anything");
 
     private final ServiceCalls calls;
-    private final TroubleReader reader;
+    private final TroubleReader troubleReader;
     private final ChangeSignal changes;
-    private final SeenAlarms seen;
+    private final SeenAlarms legacyAcks;
     private @Nullable Thread thread;
-    private long lastUsed;
+    private long lastUsedNanos;
     private volatile Optional<List<PlantAlarm>> alarms = Optional.empty();
     private volatile List<DeviceTrouble> troubles = List.of();
     /**
      * The reason for each alarm rule that is "blind", by rule name. A blind rule currently can't evaluate its readings.
      */
-    private volatile Map<String, String> blind = Map.of();
+    private volatile Map<String, String> blindReasons = Map.of();
 
     private volatile List<JsonNode> coverage = List.of();
 
-    PlantWatch(ServiceCalls calls, TroubleReader reader, ChangeSignal changes, SeenAlarms seen) {
+    PlantWatch(ServiceCalls calls, TroubleReader troubleReader, ChangeSignal changes, SeenAlarms legacyAcks) {
         this.calls = calls;
-        this.reader = reader;
+        this.troubleReader = troubleReader;
         this.changes = changes;
-        this.seen = seen;
+        this.legacyAcks = legacyAcks;
     }
 
     /** Starts polling, or keeps it running. */
-    public synchronized void use() {
-        lastUsed = System.nanoTime();
+    public synchronized void keepAlive() {
+        lastUsedNanos = System.nanoTime();
         if (thread == null) {
             thread = Thread.ofVirtual().name("page alarms").start(this::run);
         }
@@ -75,7 +75,7 @@ public final class PlantWatch implements AutoCloseable {
 
     /** Returns the reason if a microservice's first instance is down or can't reach its machine. */
     public Optional<String> outageReason(String service, ServicesFile file) {
-        return reason(one -> one.subject().equals(service) && locksControls(one, file));
+        return firstReason(trouble -> trouble.subject().equals(service) && disablesControls(trouble, file));
     }
 
     /**
@@ -83,13 +83,13 @@ public final class PlantWatch implements AutoCloseable {
      * 1 count, because controls send to that instance. If a connector has a list of {@code machines}, an outage does
      * not count, because the other machines may still be reachable.
      */
-    static boolean locksControls(DeviceTrouble trouble, ServicesFile file) {
-        boolean multiple = file.microservice(trouble.subject())
+    static boolean disablesControls(DeviceTrouble trouble, ServicesFile file) {
+        boolean hasMachineList = file.microservice(trouble.subject())
                 .flatMap(Microservice::readyMade)
                 .filter(connector -> connector.settings().containsKey("machines"))
                 .isPresent();
         return trouble.figures().getOrDefault("number", 0.0) == 1
-                && (trouble.kind() == PipelineTrouble.DOWN || (trouble.kind() == PipelineTrouble.OUTAGE && !multiple));
+                && (trouble.kind() == PipelineTrouble.DOWN || (trouble.kind() == PipelineTrouble.OUTAGE && !hasMachineList));
     }
 
     /** Returns this device's health alerts, most severe first. */
@@ -99,7 +99,7 @@ public final class PlantWatch implements AutoCloseable {
 
     /** Returns the reason if a rule can't evaluate its readings, in which case the absence of alarms proves nothing. */
     public Optional<String> blindReason(String rule) {
-        return Optional.ofNullable(blind.get(rule)).or(() -> reason(one -> one.kind() == PipelineTrouble.BLOCKED));
+        return Optional.ofNullable(blindReasons.get(rule)).or(() -> firstReason(trouble -> trouble.kind() == PipelineTrouble.BLOCKED));
     }
 
     /** Returns which limits each rule is checking, as {@code GET /api/board/coverage} does. */
@@ -111,11 +111,11 @@ public final class PlantWatch implements AutoCloseable {
      * Returns the reason of the first matching alert. Returns empty while the alerts may be outdated; see
      * {@link #HEALTH_SOURCES}.
      */
-    private Optional<String> reason(Predicate<DeviceTrouble> wanted) {
-        boolean stale = troubles.stream().anyMatch(one -> HEALTH_SOURCES.contains(one.subject()));
+    private Optional<String> firstReason(Predicate<DeviceTrouble> filter) {
+        boolean mayBeOutdated = troubles.stream().anyMatch(trouble -> HEALTH_SOURCES.contains(trouble.subject()));
         return troubles.stream()
-                .filter(wanted)
-                .filter(_ -> !stale)
+                .filter(filter)
+                .filter(_ -> !mayBeOutdated)
                 .map(DeviceTrouble::reason)
                 .findFirst();
     }
@@ -128,8 +128,8 @@ public final class PlantWatch implements AutoCloseable {
     }
 
     /** Returns whether a screen is still open. If not, discards the alarms and alerts, which would become outdated. */
-    private synchronized boolean keepPolling() {
-        if (System.nanoTime() - lastUsed >= LINGER.toNanos()) {
+    private synchronized boolean continueOrStopPolling() {
+        if (System.nanoTime() - lastUsedNanos >= IDLE_TIMEOUT.toNanos()) {
             thread = null;
             alarms = Optional.empty();
             troubles = List.of();
@@ -141,10 +141,10 @@ public final class PlantWatch implements AutoCloseable {
         // Use a second thread, so that a slow health check delays no alarm.
         Thread healthPoller = Thread.startVirtualThread(this::pollHealth);
         try {
-            while (keepPolling()) {
+            while (continueOrStopPolling()) {
                 pollAlarms();
                 changes.raise();
-                Thread.sleep(ALARM_INTERVAL);
+                Thread.sleep(ALARM_POLL_INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -155,7 +155,7 @@ public final class PlantWatch implements AutoCloseable {
 
     private void pollAlarms() throws InterruptedException {
         try {
-            blind = calls.ruleTrouble()
+            blindReasons = calls.blindRules()
                     .valueStream()
                     .collect(Collectors.toMap(
                             rule -> rule.required("service").asString(),
@@ -164,8 +164,8 @@ public final class PlantWatch implements AutoCloseable {
             coverage = calls.coverage().valueStream().toList();
             alarms = Optional.of(calls.alarms()
                     .valueStream()
-                    .map(alarm -> seen.withLegacyAck(JsonMapper.shared().treeToValue(alarm, PlantAlarm.class)))
-                    .sorted(PlantAlarm.URGENCY)
+                    .map(alarm -> legacyAcks.withLegacyAck(JsonMapper.shared().treeToValue(alarm, PlantAlarm.class)))
+                    .sorted(PlantAlarm.MOST_URGENT_FIRST)
                     .toList());
         } catch (ErrorResponseException | JacksonException e) {
             alarms = Optional.empty();
@@ -174,10 +174,10 @@ public final class PlantWatch implements AutoCloseable {
 
     private void pollHealth() {
         try {
-            for (List<DeviceTrouble> all = reader.read(); !Thread.interrupted(); all = reader.read()) {
+            for (List<DeviceTrouble> allTroubles = troubleReader.read(); !Thread.interrupted(); allTroubles = troubleReader.read()) {
                 // Keep only this device's own alerts. The others name the worker device that they concern.
-                troubles = all.stream().filter(one -> one.worker().isEmpty()).toList();
-                Thread.sleep(HEALTH_INTERVAL);
+                troubles = allTroubles.stream().filter(trouble -> trouble.worker().isEmpty()).toList();
+                Thread.sleep(HEALTH_POLL_INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

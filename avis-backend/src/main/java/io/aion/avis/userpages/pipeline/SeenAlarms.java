@@ -19,7 +19,7 @@ final class SeenAlarms {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeenAlarms.class);
 
-    private final Map<String, Seen> byAlarm = new HashMap<>();
+    private final Map<String, Seen> acksByAlarmId = new HashMap<>();
 
     /**
      * A stored acknowledgement.
@@ -33,7 +33,7 @@ final class SeenAlarms {
         try {
             String text = file.read();
             if (!text.isEmpty()) {
-                byAlarm.putAll(JsonMapper.shared().readValue(text, new TypeReference<Map<String, Seen>>() {}));
+                acksByAlarmId.putAll(JsonMapper.shared().readValue(text, new TypeReference<Map<String, Seen>>() {}));
             }
         } catch (IOException | JacksonException e) {
             LOG.warn("no alarm counts as seen, because {} can't be read: {}", file, e.getClass());
@@ -42,7 +42,7 @@ final class SeenAlarms {
 
     /** Adds an acknowledgement from before the upgrade to the alarm, if there is one. */
     PlantAlarm withLegacyAck(PlantAlarm alarm) {
-        Seen seen = byAlarm.get(alarm.id());
-        return seen == null ? alarm : alarm.withSeen(new PlantAlarm.Seen(seen.user(), Instant.ofEpochMilli(seen.at())));
+        Seen ack = acksByAlarmId.get(alarm.id());
+        return ack == null ? alarm : alarm.withSeen(new PlantAlarm.Seen(ack.user(), Instant.ofEpochMilli(ack.at())));
     }
 }

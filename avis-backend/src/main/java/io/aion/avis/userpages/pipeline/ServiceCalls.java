@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Calls AION's other services on behalf of the web pages that users define in services.yml. If a service is unreachable
  * or responds with an error status, the call throws an {@link ErrorResponseException} for the browser. The exception to
- * this is {@link #file}, which returns a response with an error status to its caller.
+ * this is {@link #fetchFile}, which returns a response with an error status to its caller.
  */
 public final class ServiceCalls {
 
@@ -34,14 +34,14 @@ public final class ServiceCalls {
     public static final int MAX_TOPIC_BYTES = 1 << 20;
 
     /** Longer than the 9.5 s after which status-kanban abandons a send and reports the reason. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(12);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(12);
 
     /** The idle timeout. Event streams send data at least every 10 s. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final byte[] NO_BODY = {};
-    private static final String STATUS = "status-kanban";
-    private static final String BROKER = "service-broker";
+    private static final String STATUS_KANBAN = "status-kanban";
+    private static final String SERVICE_BROKER = "service-broker";
 
     private final PageDependencies dependencies;
 
@@ -50,16 +50,16 @@ public final class ServiceCalls {
     }
 
     /** Sends a kanban, waits for RabbitMQ's confirm, and returns the id of its flow. */
-    public String send(String service, int number, Kanban kanban) throws InterruptedException {
-        return callStatus("POST", "/api/services/" + service + "/" + number + "/kanban", KanbanCodec.toJson(kanban))
+    public String send(String service, int instanceNumber, Kanban kanban) throws InterruptedException {
+        return callStatusKanban("POST", "/api/services/" + service + "/" + instanceNumber + "/kanban", KanbanCodec.toJson(kanban))
                 .path("flow")
                 .asString();
     }
 
     /** Returns a topic's static kanban as {@code [{id, metadata}]}, oldest first. */
-    public ArrayNode entries(String topic) throws InterruptedException {
+    public ArrayNode listStatic(String topic) throws InterruptedException {
         ArrayNode entries = JsonMapper.shared().createArrayNode();
-        for (JsonNode entry : callStatus("GET", "/api/static/" + topic + "?limit=1000", NO_BODY)) {
+        for (JsonNode entry : callStatusKanban("GET", "/api/static/" + topic + "?limit=1000", NO_BODY)) {
             entries.addObject()
                     .put("id", entry.path("id").asString())
                     .set("metadata", entry.path("kanban").path("metadata"));
@@ -68,97 +68,97 @@ public final class ServiceCalls {
     }
 
     /** Stores a static kanban, and returns its id. */
-    public String store(String topic, Kanban kanban) throws InterruptedException {
-        return callStatus("POST", "/api/static/" + topic, KanbanCodec.toJson(kanban))
+    public String storeStatic(String topic, Kanban kanban) throws InterruptedException {
+        return callStatusKanban("POST", "/api/static/" + topic, KanbanCodec.toJson(kanban))
                 .path("id")
                 .asString();
     }
 
-    public void delete(String topic, String id) throws InterruptedException {
-        callStatus("DELETE", "/api/static/" + topic + "/" + id, NO_BODY);
+    public void deleteStatic(String topic, String id) throws InterruptedException {
+        callStatusKanban("DELETE", "/api/static/" + topic + "/" + id, NO_BODY);
     }
 
     /** Opens a stream that has an event for each new static kanban of the topic. */
-    ServiceAnswer events(String topic) throws InterruptedException {
-        return call(STATUS, "GET", "/api/static/" + topic + "/events", NO_BODY);
+    ServiceAnswer openStaticEvents(String topic) throws InterruptedException {
+        return sendOrThrow(STATUS_KANBAN, "GET", "/api/static/" + topic + "/events", NO_BODY);
     }
 
     /**
      * Requests a file by the query of its signed link, with any range headers. The response may have an error status.
      */
-    public ServiceAnswer file(String method, String query, Map<String, String> headers) throws InterruptedException {
-        return send(BROKER, method, "/api/data?" + query, headers, NO_BODY);
+    public ServiceAnswer fetchFile(String method, String query, Map<String, String> headers) throws InterruptedException {
+        return send(SERVICE_BROKER, method, "/api/data?" + query, headers, NO_BODY);
     }
 
     /** Returns the alarms of all rules that are raised, shelved, or cleared but unacknowledged. */
     public JsonNode alarms() throws InterruptedException {
-        return get(STATUS, "/api/board/alarms?all=true");
+        return get(STATUS_KANBAN, "/api/board/alarms?all=true");
     }
 
     /** Queues the action {@code seen}, {@code shelve}, {@code unshelve} or {@code forget} for a rule. */
-    public void alarmAction(String action, JsonNode body) throws InterruptedException {
-        callStatus("POST", "/api/board/alarms/" + action, JsonMapper.shared().writeValueAsBytes(body));
+    public void sendAlarmAction(String action, JsonNode body) throws InterruptedException {
+        callStatusKanban("POST", "/api/board/alarms/" + action, JsonMapper.shared().writeValueAsBytes(body));
     }
 
     /** Returns which limits each alarm rule is currently able to check. */
     JsonNode coverage() throws InterruptedException {
-        return get(STATUS, "/api/board/coverage");
+        return get(STATUS_KANBAN, "/api/board/coverage");
     }
 
     /** Returns the "blind" rules, which currently can't evaluate their readings. */
-    JsonNode ruleTrouble() throws InterruptedException {
-        return get(STATUS, "/api/board/rules/trouble");
+    JsonNode blindRules() throws InterruptedException {
+        return get(STATUS_KANBAN, "/api/board/rules/trouble");
     }
 
     /** Returns the limits and units of a machine's tags (its measured fields). */
-    public JsonNode tagFacts(String service, String machine) throws InterruptedException {
-        return get(STATUS, "/api/board/tags/" + service + query(Map.of("machine", machine)));
+    public JsonNode tagMetadata(String service, String machine) throws InterruptedException {
+        return get(STATUS_KANBAN, "/api/board/tags/" + service + queryString(Map.of("machine", machine)));
     }
 
     /** Queries the kanban log at {@code /api/kanban/ENDPOINT}: {@code trend}, {@code tags} or {@code alarms}. */
-    public ObjectNode queryLog(String call, Map<String, String> parameters) throws InterruptedException {
-        return (ObjectNode) get("kanban-replicator", "/api/kanban/" + call + query(parameters));
+    public ObjectNode queryLog(String endpoint, Map<String, String> parameters) throws InterruptedException {
+        return (ObjectNode) get("kanban-replicator", "/api/kanban/" + endpoint + queryString(parameters));
     }
 
-    private static String query(Map<String, String> parameters) {
+    private static String queryString(Map<String, String> parameters) {
         return parameters.entrySet().stream()
-                .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
+                .map(parameter -> parameter.getKey() + "=" + URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&", "?", ""));
     }
 
     /** Returns the dead letters of a flow. */
-    public JsonNode deadLetters(String flow) throws InterruptedException {
-        return get(BROKER, "/api/dead?flow=" + flow);
+    public JsonNode deadLetters(String flowId) throws InterruptedException {
+        return get(SERVICE_BROKER, "/api/dead?flow=" + flowId);
     }
 
     private JsonNode get(String service, String path) throws InterruptedException {
-        try (ServiceAnswer answer = call(service, "GET", path, NO_BODY)) {
-            return answer.json(JsonNode.class);
+        try (ServiceAnswer response = sendOrThrow(service, "GET", path, NO_BODY)) {
+            return response.json(JsonNode.class);
         } catch (IOException e) {
             throw ProblemException.unavailable("a service of AION broke off its answer");
         }
     }
 
-    private JsonNode callStatus(String method, String path, byte[] body) throws InterruptedException {
-        return read(call(STATUS, method, path, body));
+    private JsonNode callStatusKanban(String method, String path, byte[] body) throws InterruptedException {
+        return readJson(sendOrThrow(STATUS_KANBAN, method, path, body));
     }
 
-    private ServiceAnswer call(String service, String method, String path, byte[] body) throws InterruptedException {
-        ServiceAnswer answer = send(service, method, path, Map.of("Content-Type", "application/json"), body);
-        if (answer.isError()) {
+    private ServiceAnswer sendOrThrow(String service, String method, String path, byte[] body) throws InterruptedException {
+        ServiceAnswer response = send(service, method, path, Map.of("Content-Type", "application/json"), body);
+        if (response.isError()) {
             throw ProblemResponses.of(
-                    HttpStatus.valueOf(answer.status()),
-                    read(answer).path("detail").asString("AION's log says why"));
+                    HttpStatus.valueOf(response.status()),
+                    readJson(response).path("detail").asString("AION's log says why"));
         }
-        return answer;
+        return response;
     }
 
     private ServiceAnswer send(String service, String method, String path, Map<String, String> headers, byte[] body)
             throws InterruptedException {
         URI address =
-                dependencies.services().of(service).orElseThrow(() -> ProblemException.unavailable("AION is starting"));
+                dependencies.serviceLocations().addressOf(service).orElseThrow(() -> ProblemException.unavailable("AION is starting"));
         try {
-            ServiceRequest request = new ServiceRequest(method, address + path, TIMEOUT)
+            ServiceRequest request = new ServiceRequest(method, address + path, REQUEST_TIMEOUT)
                     .readTimeout(IDLE_TIMEOUT)
                     .token(dependencies.token())
                     .body(body);
@@ -174,9 +174,9 @@ public final class ServiceCalls {
         }
     }
 
-    private static JsonNode read(ServiceAnswer answer) {
-        try (answer) {
-            byte[] bytes = answer.body().readNBytes(MAX_TOPIC_BYTES + 1);
+    private static JsonNode readJson(ServiceAnswer response) {
+        try (response) {
+            byte[] bytes = response.body().readNBytes(MAX_TOPIC_BYTES + 1);
             if (bytes.length > MAX_TOPIC_BYTES) {
                 throw ProblemResponses.of(
                         HttpStatus.CONTENT_TOO_LARGE, "the topic holds more than 1 MiB, the most that a page can read");

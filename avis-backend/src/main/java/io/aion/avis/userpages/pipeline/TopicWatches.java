@@ -18,12 +18,12 @@ public final class TopicWatches implements AutoCloseable {
 
     /** The polling interval. Polling detects deletions, for which status-kanban sends no event. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration MIN_READ_INTERVAL = Duration.ofMillis(50);
     /**
      * A watch stops if {@link #current} is not called for this long. Each WebSocket calls that method with every
      * heartbeat, unless a slow browser blocks the socket.
      */
-    private static final Duration LINGER = Duration.ofSeconds(30);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     private final ServiceCalls calls;
     private final ChangeSignal changes;
@@ -38,26 +38,26 @@ public final class TopicWatches implements AutoCloseable {
     /**
      * The last result of reading a topic. The same instance is kept until the content changes.
      *
-     * @param entries the entries as JSON, or empty before the first read and after an error
+     * @param entriesJson the entries as JSON, or empty before the first read and after an error
      * @param problem the error of the last read, or empty
      */
-    public record Listing(String entries, String problem) {}
+    public record TopicListing(String entriesJson, String problem) {}
 
     /** Returns a topic's cached content, and starts or extends its watch. */
-    public synchronized Listing current(String topic) {
+    public synchronized TopicListing current(String topic) {
         Watch watch = watches.get(topic);
         if (watch == null) {
             watch = new Watch(topic);
             watches.put(topic, watch);
             Thread.ofVirtual().name("page topic " + topic).start(watch::run);
         }
-        watch.lastUsed = System.nanoTime();
+        watch.lastUsedNanos = System.nanoTime();
         return watch.listing;
     }
 
     /** Triggers a new read after a page has changed the topic. */
-    public synchronized void changed(String topic) {
-        Optional.ofNullable(watches.get(topic)).ifPresent(watch -> watch.stale.release());
+    public synchronized void markChanged(String topic) {
+        Optional.ofNullable(watches.get(topic)).ifPresent(watch -> watch.changeSignal.release());
     }
 
     @Override
@@ -66,22 +66,22 @@ public final class TopicWatches implements AutoCloseable {
     }
 
     /** Returns whether the watch is still needed. If not, removes it. */
-    private synchronized boolean keepWatching(Watch watch) {
-        boolean needed = !closed && System.nanoTime() - watch.lastUsed < LINGER.toNanos();
-        if (!needed) {
+    private synchronized boolean continueOrRemove(Watch watch) {
+        boolean isNeeded = !closed && System.nanoTime() - watch.lastUsedNanos < IDLE_TIMEOUT.toNanos();
+        if (!isNeeded) {
             watches.remove(watch.topic);
         }
-        return needed;
+        return isNeeded;
     }
 
     private final class Watch {
 
         private final String topic;
         /** Released when the topic may have changed, which ends the wait for the next poll. */
-        private final Semaphore stale = new Semaphore(0);
+        private final Semaphore changeSignal = new Semaphore(0);
 
-        private long lastUsed;
-        private volatile Listing listing = new Listing("", "");
+        private long lastUsedNanos;
+        private volatile TopicListing listing = new TopicListing("", "");
 
         Watch(String topic) {
             this.topic = topic;
@@ -91,15 +91,15 @@ public final class TopicWatches implements AutoCloseable {
             Thread listener =
                     Thread.ofVirtual().name("page topic events " + topic).start(this::listen);
             try {
-                while (keepWatching(this)) {
-                    stale.drainPermits();
-                    Listing latest = read();
+                while (continueOrRemove(this)) {
+                    changeSignal.drainPermits();
+                    TopicListing latest = read();
                     if (!latest.equals(listing)) {
                         listing = latest;
                         changes.raise();
                     }
-                    Thread.sleep(latest.problem().isEmpty() ? PAUSE : POLL_INTERVAL);
-                    stale.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                    Thread.sleep(latest.problem().isEmpty() ? MIN_READ_INTERVAL : POLL_INTERVAL);
+                    changeSignal.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -108,11 +108,11 @@ public final class TopicWatches implements AutoCloseable {
             }
         }
 
-        private Listing read() throws InterruptedException {
+        private TopicListing read() throws InterruptedException {
             try {
-                return new Listing(calls.entries(topic).toString(), "");
+                return new TopicListing(calls.listStatic(topic).toString(), "");
             } catch (ErrorResponseException e) {
-                return new Listing("", "topic '" + topic + "': " + e.getBody().getDetail());
+                return new TopicListing("", "topic '" + topic + "': " + e.getBody().getDetail());
             }
         }
 
@@ -128,15 +128,15 @@ public final class TopicWatches implements AutoCloseable {
         }
 
         private void listenOnce() throws InterruptedException {
-            try (ServiceAnswer events = calls.events(topic)) {
+            try (ServiceAnswer events = calls.openStaticEvents(topic)) {
                 byte[] ignored = new byte[8192];
                 // The content of an event does not matter: any data triggers a new read of the topic.
                 while (events.body().read(ignored) >= 0) {
-                    stale.release();
+                    changeSignal.release();
                 }
             } catch (IOException | ErrorResponseException e) {
                 // The next read of the topic reports the error.
-                stale.release();
+                changeSignal.release();
             }
         }
     }

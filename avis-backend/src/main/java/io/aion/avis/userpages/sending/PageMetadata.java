@@ -26,7 +26,7 @@ public final class PageMetadata {
     /** Far more than a form needs. Larger data must be sent as files. */
     static final int MAX_BYTES = 64 << 10;
 
-    static final String SENDER = "aionPage";
+    static final String SENDER_FIELD = "aionPage";
 
     private PageMetadata() {}
 
@@ -38,7 +38,7 @@ public final class PageMetadata {
      * Parses a list of alarm ids. The limit is 1 MiB, so that one request can acknowledge a whole alarm flood. Several
      * requests could be cut short if the browser disconnects.
      */
-    public static JsonNode parseIds(InputStream body) throws IOException {
+    public static JsonNode parseAlarmIds(InputStream body) throws IOException {
         return read(body.readNBytes(1 << 20));
     }
 
@@ -63,10 +63,10 @@ public final class PageMetadata {
      * the page has sent.
      */
     public static ObjectNode addSender(ObjectNode metadata, UserPage page, String user) {
-        return metadata.putObject(SENDER).put("name", page.name()).put("user", user);
+        return metadata.putObject(SENDER_FIELD).put("name", page.name()).put("user", user);
     }
 
-    public static Kanban kanban(JsonNode metadata) {
+    public static Kanban toKanban(JsonNode metadata) {
         if (!metadata.isObject()) {
             throw ProblemException.badRequest("the metadata must be an object, such as {\"name\": \"Kim\"}");
         }
@@ -84,9 +84,9 @@ public final class PageMetadata {
     }
 
     /** Creates the error for a microservice or topic that the page's entry in services.yml does not list. */
-    public static ErrorResponseException notListed(UserPage page, String key, String name) {
+    public static ErrorResponseException notListedError(UserPage page, String settingName, String name) {
         return ProblemResponses.of(
                 HttpStatus.FORBIDDEN,
-                "'" + name + "' is not in '" + key + "' of the page " + page.name() + " in services.yml");
+                "'" + name + "' is not in '" + settingName + "' of the page " + page.name() + " in services.yml");
     }
 }

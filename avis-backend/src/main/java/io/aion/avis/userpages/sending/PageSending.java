@@ -1,7 +1,7 @@
 package io.aion.avis.userpages.sending;
 
 import io.aion.avis.signin.ProblemResponses;
-import io.aion.avis.userpages.pipeline.AskedFlow;
+import io.aion.avis.userpages.pipeline.ReplyTracker;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
@@ -42,22 +42,22 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PageSending {
 
     private static final Logger LOG = LoggerFactory.getLogger(PageSending.class);
-    private static final int MAX_CONCURRENT = 16;
-    private static final int WAIT_SECONDS = 5;
+    private static final int MAX_CONCURRENT_SENDS = 16;
+    private static final int MAX_WAIT_SECONDS = 5;
     private static final int MAX_FILES = 100;
     /** The maximum file name length in characters, so that any name fits into 255 bytes. */
-    private static final int MAX_NAME = 60;
+    private static final int MAX_FILE_NAME_LENGTH = 60;
     /** The disk space to keep free. Below 1 GB, RabbitMQ blocks all publishers. */
     private static final long MIN_FREE_BYTES = 1_500_000_000L;
 
     private final UserPage page;
-    private final Path data;
+    private final Path dataDir;
     private final PipelineAccess pipeline;
-    private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_SENDS, true);
 
-    public PageSending(UserPage page, Path data, PipelineAccess pipeline) {
+    public PageSending(UserPage page, Path dataDir, PipelineAccess pipeline) {
         this.page = page;
-        this.data = data;
+        this.dataDir = dataDir;
         this.pipeline = pipeline;
     }
 
@@ -65,46 +65,46 @@ public final class PageSending {
      * Sends a kanban, and waits for RabbitMQ's confirm. With the request parameter {@code ask}, also tracks the flow's
      * reply.
      */
-    public SentKanban send(String service, String user, HttpServletRequest request)
+    public SentPageKanban send(String service, String user, HttpServletRequest request)
             throws IOException, InterruptedException {
         if (!page.sends().contains(service)) {
-            throw PageMetadata.notListed(page, "sends", service);
+            throw PageMetadata.notListedError(page, "sends", service);
         }
-        int number = number(service, Objects.requireNonNullElse(request.getParameter("number"), "1"));
-        long length = request.getContentLengthLong();
-        if (length < 0) {
+        int instanceNumber = parseInstanceNumber(service, Objects.requireNonNullElse(request.getParameter("number"), "1"));
+        long contentLength = request.getContentLengthLong();
+        if (contentLength < 0) {
             throw ProblemResponses.of(
                     HttpStatus.LENGTH_REQUIRED, "the request needs the length of its body in Content-Length");
         }
-        if (length > page.maxSize()) {
+        if (contentLength > page.maxSize()) {
             throw ProblemResponses.of(
                     HttpStatus.CONTENT_TOO_LARGE,
-                    "the kanban has " + length + " bytes; 'maxSize' of the page " + page.name() + " allows "
+                    "the kanban has " + contentLength + " bytes; 'maxSize' of the page " + page.name() + " allows "
                             + page.maxSize());
         }
         // The parameter `ask` names the microservice that must reply, or is empty to accept a reply from any. In the
         // page's JavaScript API, this option is called `from`.
-        @Nullable String from = request.getParameter("ask");
-        if (from != null) {
-            if (!from.isEmpty() && pipeline.feed().file().microservice(from).isEmpty()) {
+        @Nullable String replyService = request.getParameter("ask");
+        if (replyService != null) {
+            if (!replyService.isEmpty() && pipeline.feed().servicesFile().microservice(replyService).isEmpty()) {
                 throw ProblemException.badRequest("'from' must name a microservice of services.yml");
             }
-            if (!pipeline.feed().awaitReading()) {
+            if (!pipeline.feed().awaitUpToDate()) {
                 throw ProblemException.unavailable("RabbitMQ does not answer; nothing was sent");
             }
         }
-        if (!permits.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+        if (!permits.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemResponses.of(
-                    HttpStatus.TOO_MANY_REQUESTS, MAX_CONCURRENT + " kanban of this page are on their way already");
+                    HttpStatus.TOO_MANY_REQUESTS, MAX_CONCURRENT_SENDS + " kanban of this page are on their way already");
         }
         try {
             InputStream body = new BufferedInputStream(request.getInputStream());
-            JsonNode head = PageMetadata.parse(firstLine(body));
-            String flow = send(service, number, user, head, body, length);
-            if (from != null) {
-                pipeline.feed().expect(page, new AskedFlow(flow, service, number, from));
+            JsonNode header = PageMetadata.parse(firstLine(body));
+            String flowId = send(service, instanceNumber, user, header, body, contentLength);
+            if (replyService != null) {
+                pipeline.feed().trackReply(page, new ReplyTracker(flowId, service, instanceNumber, replyService));
             }
-            return new SentKanban(flow, service + " " + number + ", flow " + flow + auditedValues(service, head));
+            return new SentPageKanban(flowId, service + " " + instanceNumber + ", flow " + flowId + auditedValues(service, header));
         } finally {
             permits.release();
         }
@@ -114,53 +114,53 @@ public final class PageSending {
      * Returns the sent values as a suffix for the audit entry, if the microservice writes to a machine and declares no
      * personal data. Otherwise returns an empty string, because personal data could not be erased from the audit log.
      */
-    private String auditedValues(String service, JsonNode head) {
+    private String auditedValues(String service, JsonNode header) {
         return pipeline.feed()
-                .file()
+                .servicesFile()
                 .microservice(service)
                 .filter(target -> target.has(Trait.REACHES_MACHINE)
                         && target.personalData().isEmpty())
-                .map(_ -> ": " + SentKanban.values(head.path("metadata")))
+                .map(_ -> ": " + SentPageKanban.formatForAudit(header.path("metadata")))
                 .orElse("");
     }
 
-    private int number(String service, String text) {
+    private int parseInstanceNumber(String service, String text) {
         int scale = pipeline.feed()
-                .file()
+                .servicesFile()
                 .microservice(service)
                 .map(target -> target.scale())
                 .orElse(0);
-        int number = text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
-        if (number < 1 || number > scale) {
+        int instanceNumber = text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
+        if (instanceNumber < 1 || instanceNumber > scale) {
             throw ProblemException.badRequest("'" + service + "' has the numbers 1 to " + scale);
         }
-        return number;
+        return instanceNumber;
     }
 
-    private String send(String service, int number, String user, JsonNode head, InputStream body, long length)
+    private String send(String service, int instanceNumber, String user, JsonNode header, InputStream body, long contentLength)
             throws IOException, InterruptedException {
-        if (head.path("metadata") instanceof ObjectNode metadata) {
+        if (header.path("metadata") instanceof ObjectNode metadata) {
             PageMetadata.addSender(metadata, page, user);
         }
-        Kanban kanban = PageMetadata.kanban(head.path("metadata"));
-        JsonNode files = head.path("files");
+        Kanban kanban = PageMetadata.toKanban(header.path("metadata"));
+        JsonNode files = header.path("files");
         if (files.isEmpty()) {
-            return pipeline.calls().send(service, number, kanban);
+            return pipeline.calls().send(service, instanceNumber, kanban);
         }
         if (files.size() > MAX_FILES) {
             throw ProblemResponses.of(
                     HttpStatus.CONTENT_TOO_LARGE, "a kanban from a page may have " + MAX_FILES + " files");
         }
         // Use the folder "received", because the data-sweeper service deletes old files there when the disk is full.
-        Path folder = data.resolve(service + "_" + number, "received", "page-" + UUID.randomUUID());
-        boolean keep = false;
+        Path folder = dataDir.resolve(service + "_" + instanceNumber, "received", "page-" + UUID.randomUUID());
+        boolean shouldKeepFiles = false;
         try {
-            Kanban withFiles = kanban.withFiles(folder.toString(), store(files, body, folder, length));
+            Kanban withFiles = kanban.withFiles(folder.toString(), storeFiles(files, body, folder, contentLength));
             // Keep the files from here on, because RabbitMQ may have the kanban even if the send fails.
-            keep = true;
-            return pipeline.calls().send(service, number, withFiles);
+            shouldKeepFiles = true;
+            return pipeline.calls().send(service, instanceNumber, withFiles);
         } finally {
-            if (!keep) {
+            if (!shouldKeepFiles) {
                 FileSystemUtils.deleteRecursively(folder);
             }
         }
@@ -168,20 +168,20 @@ public final class PageSending {
 
     private static byte[] firstLine(InputStream body) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int next = body.read();
-                next >= 0 && next != '\n' && line.size() <= PageMetadata.MAX_BYTES;
-                next = body.read()) {
-            line.write(next);
+        for (int nextByte = body.read();
+                nextByte >= 0 && nextByte != '\n' && line.size() <= PageMetadata.MAX_BYTES;
+                nextByte = body.read()) {
+            line.write(nextByte);
         }
         return line.toByteArray();
     }
 
     /** Streams the announced files from the request body into the folder, syncs them, and returns their paths. */
-    private List<String> store(JsonNode files, InputStream body, Path folder, long length) {
+    private List<String> storeFiles(JsonNode files, InputStream body, Path folder, long contentLength) {
         List<String> paths = new ArrayList<>();
         try {
             Files.createDirectories(folder);
-            if (Files.getFileStore(folder).getUsableSpace() - length < MIN_FREE_BYTES) {
+            if (Files.getFileStore(folder).getUsableSpace() - contentLength < MIN_FREE_BYTES) {
                 throw ProblemException.unavailable("the disk has less than 1.5 GB free, so pages may not send files");
             }
             for (JsonNode file : files) {
@@ -209,7 +209,7 @@ public final class PageSending {
      * can't denote a hidden file, another folder or a command-line option.
      */
     private static Path safePath(Path folder, String rawName) {
-        String name = rawName.substring(Math.max(0, rawName.length() - MAX_NAME))
+        String name = rawName.substring(Math.max(0, rawName.length() - MAX_FILE_NAME_LENGTH))
                 .replaceAll("[^\\p{L}\\p{M}\\p{N} ._()+-]", "_")
                 .replaceFirst("^[.-]|^$", "_");
         Path path;

@@ -25,13 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PageStatics {
 
-    private static final Pattern ID = Pattern.compile("[0-9]{1,18}-[0-9]{1,18}");
-    private static final int WAIT_SECONDS = 5;
+    private static final Pattern STATIC_KANBAN_ID = Pattern.compile("[0-9]{1,18}-[0-9]{1,18}");
+    private static final int MAX_WAIT_SECONDS = 5;
     /**
      * The estimated overhead of each entry. When the status-kanban service lists a topic, it adds an id and the empty
      * kanban fields to each entry's metadata.
      */
-    private static final int ENTRY_BYTES = 256;
+    private static final int ENTRY_OVERHEAD_BYTES = 256;
 
     private final UserPage page;
     private final PipelineAccess pipeline;
@@ -44,11 +44,11 @@ public final class PageStatics {
 
     public ArrayNode read(String topic) throws InterruptedException {
         if (!page.mayRead(topic)) {
-            throw PageMetadata.notListed(page, "reads", topic);
+            throw PageMetadata.notListedError(page, "reads", topic);
         }
-        acquire();
+        acquirePermit();
         try {
-            return pipeline.calls().entries(topic);
+            return pipeline.calls().listStatic(topic);
         } finally {
             permit.release();
         }
@@ -61,57 +61,57 @@ public final class PageStatics {
      */
     public Map<String, String> write(String topic, String user, InputStream body, boolean replace)
             throws IOException, InterruptedException {
-        checkWrites(topic);
+        requireWritable(topic);
         JsonNode metadata = PageMetadata.parse(body);
         // Add the sender only if the page has included the sender field. Other pages can read the topic, and should not
         // learn user names by default.
-        if (metadata instanceof ObjectNode fields && fields.has(PageMetadata.SENDER)) {
+        if (metadata instanceof ObjectNode fields && fields.has(PageMetadata.SENDER_FIELD)) {
             PageMetadata.addSender(fields, page, user);
         }
-        Kanban kanban = PageMetadata.kanban(metadata);
-        acquire();
+        Kanban kanban = PageMetadata.toKanban(metadata);
+        acquirePermit();
         try {
-            ArrayNode before = pipeline.calls().entries(topic);
+            ArrayNode existingEntries = pipeline.calls().listStatic(topic);
             // Limit the topic's size. All topics share one storage limit, and a page must leave space for the
             // microservices.
-            long bytes = JsonMapper.shared().writeValueAsBytes(before).length
-                    + (long) before.size() * ENTRY_BYTES
+            long topicBytes = JsonMapper.shared().writeValueAsBytes(existingEntries).length
+                    + (long) existingEntries.size() * ENTRY_OVERHEAD_BYTES
                     + KanbanCodec.toJson(kanban).length;
-            if (!replace && bytes + ENTRY_BYTES > ServiceCalls.MAX_TOPIC_BYTES) {
+            if (!replace && topicBytes + ENTRY_OVERHEAD_BYTES > ServiceCalls.MAX_TOPIC_BYTES) {
                 throw ProblemResponses.of(
                         HttpStatus.CONTENT_TOO_LARGE,
                         "a page may fill a topic up to 1 MiB; delete what nobody needs from '" + topic + "'");
             }
-            String id = pipeline.calls().store(topic, kanban);
+            String id = pipeline.calls().storeStatic(topic, kanban);
             if (replace) {
-                for (JsonNode old : before) {
-                    pipeline.calls().delete(topic, old.path("id").asString());
+                for (JsonNode entry : existingEntries) {
+                    pipeline.calls().deleteStatic(topic, entry.path("id").asString());
                 }
             }
             return Map.of("id", id);
         } finally {
             permit.release();
-            pipeline.topics().changed(topic);
+            pipeline.topics().markChanged(topic);
         }
     }
 
     public void delete(String topic, String id) throws InterruptedException {
-        checkWrites(topic);
-        if (!ID.matcher(id).matches()) {
+        requireWritable(topic);
+        if (!STATIC_KANBAN_ID.matcher(id).matches()) {
             throw ProblemException.badRequest("this is not the id of a static kanban (<milliseconds>-<sequence>)");
         }
-        pipeline.calls().delete(topic, id);
-        pipeline.topics().changed(topic);
+        pipeline.calls().deleteStatic(topic, id);
+        pipeline.topics().markChanged(topic);
     }
 
-    private void checkWrites(String topic) {
+    private void requireWritable(String topic) {
         if (!page.writes().contains(topic)) {
-            throw PageMetadata.notListed(page, "writes", topic);
+            throw PageMetadata.notListedError(page, "writes", topic);
         }
     }
 
-    private void acquire() throws InterruptedException {
-        if (!permit.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+    private void acquirePermit() throws InterruptedException {
+        if (!permit.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemResponses.of(
                     HttpStatus.TOO_MANY_REQUESTS, "too many calls of this page wait for static kanban");
         }

@@ -10,7 +10,7 @@ import java.util.Objects;
 /** Serves the ES module of {@code clients/web} as a classic script, with its exports in the global {@code aion}. */
 final class ClientScript {
 
-    private static final byte[] SCRIPT = read();
+    private static final byte[] SCRIPT = loadAsClassicScript();
 
     private ClientScript() {}
 
@@ -19,7 +19,7 @@ final class ClientScript {
         response.getOutputStream().write(SCRIPT);
     }
 
-    private static byte[] read() {
+    private static byte[] loadAsClassicScript() {
         try (InputStream in = Objects.requireNonNull(ClientScript.class.getResourceAsStream("page.js"), "page.js")) {
             String module = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             String script =

@@ -5,7 +5,7 @@ import io.aion.avis.signin.access.Role;
 import io.aion.avis.userpages.sending.PageMetadata;
 import io.aion.avis.userpages.sending.PageSending;
 import io.aion.avis.userpages.sending.PageStatics;
-import io.aion.avis.userpages.sending.SentKanban;
+import io.aion.avis.userpages.sending.SentPageKanban;
 import io.aion.avis.userpages.show.PageShow;
 import io.aion.spring.audit.AuditEntry;
 import io.aion.spring.audit.AuditLog;
@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 record PageChanges(String page, AuditLog audit, String user, Optional<Role> role, HttpServletRequest request) {
 
     /** The audit result of a change that was queued for a microservice or rule, but may not have taken effect yet. */
-    private static final String SENT = "sent";
+    private static final String RESULT_SENT = "sent";
 
     private interface Change {
         Object apply() throws IOException, InterruptedException;
@@ -35,27 +35,27 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
 
     /** Sends the request's body to a microservice as a kanban (message). */
     Object send(PageSending sending, String service) throws IOException, InterruptedException {
-        return audited("send", () -> auditSent("send", sending.send(service, user, request)));
+        return runAudited("send", () -> auditSent("send", sending.send(service, user, request)));
     }
 
     /** Operates the input or button at this index of the page's {@code show} list. */
-    Object set(PageShow show, String index) throws IOException, InterruptedException {
-        return audited("set", () -> auditSent("set", show.send(index, body(), user)));
+    Object operateControl(PageShow show, String index) throws IOException, InterruptedException {
+        return runAudited("set", () -> auditSent("set", show.operateControl(index, readBody(), user)));
     }
 
     /** Stores a static kanban, a value that is retained under a topic. */
-    Object write(PageStatics statics, String topic) throws IOException, InterruptedException {
-        return audited("static", () -> {
-            Object answer = statics.write(
+    Object writeStatic(PageStatics statics, String topic) throws IOException, InterruptedException {
+        return runAudited("static", () -> {
+            Object responseBody = statics.write(
                     // PUT replaces the topic's entries, and POST adds to them.
                     topic, user, request.getInputStream(), request.getMethod().equals("PUT"));
             addAudit("static", requestLine(), AuditEntry.DONE);
-            return answer;
+            return responseBody;
         });
     }
 
-    Object delete(PageStatics statics, String topic, String id) throws IOException, InterruptedException {
-        return audited("static", () -> {
+    Object deleteStatic(PageStatics statics, String topic, String id) throws IOException, InterruptedException {
+        return runAudited("static", () -> {
             statics.delete(topic, id);
             addAudit("static", requestLine(), AuditEntry.DONE);
             return Map.of();
@@ -64,27 +64,27 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
 
     /** Acknowledges the alarms whose IDs the request lists. */
     Object acknowledge(PageShow show) throws IOException, InterruptedException {
-        return audited("seen", () -> {
+        return runAudited("seen", () -> {
             show.alarms()
-                    .acknowledge(PageMetadata.parseIds(request.getInputStream()), user)
-                    .forEach(id -> addAudit("seen", id, SENT));
+                    .acknowledge(PageMetadata.parseAlarmIds(request.getInputStream()), user)
+                    .forEach(id -> addAudit("seen", id, RESULT_SENT));
             return Map.of();
         });
     }
 
     /** Suppresses an alarm for some minutes, or ends that suppression. */
     Object shelve(PageShow show) throws IOException, InterruptedException {
-        return audited("shelve", () -> {
+        return runAudited("shelve", () -> {
             if (role.filter(Role::mayShelve).isEmpty()) {
                 throw ProblemResponses.of(
                         HttpStatus.FORBIDDEN, "shelving needs a sign-in with the role screen or operator");
             }
-            JsonNode body = body();
+            JsonNode body = readBody();
             show.alarms().shelve(body, user);
             addAudit(
                     body.path("minutes").asString("").equals("0") ? "unshelve" : "shelve",
                     body.path("id").asString(),
-                    SENT);
+                    RESULT_SENT);
             return Map.of();
         });
     }
@@ -94,15 +94,15 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
      * shelving, the removal does not expire, and alarm rules no longer report that the machine is silent.
      */
     Object forget(PageShow show, String index) throws IOException, InterruptedException {
-        return audited("forget", () -> {
+        return runAudited("forget", () -> {
             if (!role.equals(Optional.of(Role.OPERATOR))) {
                 throw ProblemResponses.of(
                         HttpStatus.FORBIDDEN,
                         "only an operator who has signed in may forget; use Alarms on AION's own page");
             }
-            JsonNode body = body();
+            JsonNode body = readBody();
             show.forget(index, body, user);
-            addAudit("forget", body.path("thing").asString(), SENT);
+            addAudit("forget", body.path("thing").asString(), RESULT_SENT);
             return Map.of();
         });
     }
@@ -111,7 +111,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
      * Runs a change, and writes an audit entry if it fails with an HTTP error. An I/O error is not audited. The change
      * itself audits its success.
      */
-    private Object audited(String action, Change change) throws IOException, InterruptedException {
+    private Object runAudited(String action, Change change) throws IOException, InterruptedException {
         try {
             return change.apply();
         } catch (ErrorResponseException e) {
@@ -124,12 +124,12 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
         }
     }
 
-    private Object auditSent(String action, SentKanban kanban) {
-        addAudit(action, kanban.subject(), SENT);
-        return Map.of("flow", kanban.flow());
+    private Object auditSent(String action, SentPageKanban kanban) {
+        addAudit(action, kanban.auditSubject(), RESULT_SENT);
+        return Map.of("flow", kanban.flowId());
     }
 
-    private JsonNode body() throws IOException {
+    private JsonNode readBody() throws IOException {
         return PageMetadata.parse(request.getInputStream());
     }
 

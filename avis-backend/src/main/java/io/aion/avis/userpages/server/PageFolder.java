@@ -26,9 +26,9 @@ import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
 final class PageFolder extends ResourceHttpRequestHandler {
 
     /** The request attribute that passes the resolved file to {@link #getResource}. */
-    private static final String FILE = PageFolder.class.getName();
+    private static final String FILE_ATTRIBUTE = PageFolder.class.getName();
     /** Media types that are missing or outdated in Spring and Tomcat. */
-    private static final Map<String, String> TYPES = Map.of(
+    private static final Map<String, String> MEDIA_TYPES_BY_EXTENSION = Map.of(
             "webmanifest", "application/manifest+json",
             "map", "application/json",
             "cjs", "text/javascript",
@@ -63,7 +63,7 @@ final class PageFolder extends ResourceHttpRequestHandler {
             throw ProblemResponses.of(HttpStatus.METHOD_NOT_ALLOWED, "the files of a page can only be read");
         }
         Path file = find(path.endsWith("/") ? path + "index.html" : path)
-                .or(() -> isRoute(path, request) ? find("/index.html") : Optional.empty())
+                .or(() -> isClientSideRoute(path, request) ? find("/index.html") : Optional.empty())
                 .orElseThrow(() -> ProblemException.notFound("the folder of this page has no such file"));
         if (Files.isDirectory(file)) {
             // Add the slash that relative links in index.html need. The redirect is relative, so it can't lead to
@@ -73,19 +73,19 @@ final class PageFolder extends ResourceHttpRequestHandler {
             response.sendRedirect("./" + uri.substring(uri.lastIndexOf('/') + 1) + "/" + query);
             return;
         }
-        request.setAttribute(FILE, file);
+        request.setAttribute(FILE_ATTRIBUTE, file);
         handleRequest(request, response);
     }
 
     @Override
     protected Resource getResource(HttpServletRequest request) {
-        return new FileSystemResource((Path) request.getAttribute(FILE));
+        return new FileSystemResource((Path) request.getAttribute(FILE_ATTRIBUTE));
     }
 
     @Override
     protected @Nullable MediaType getMediaType(HttpServletRequest request, Resource resource) {
         String name = String.valueOf(resource.getFilename()).toLowerCase(Locale.ROOT);
-        String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+        String type = MEDIA_TYPES_BY_EXTENSION.get(name.substring(name.lastIndexOf('.') + 1));
         return type == null
                 ? Objects.requireNonNullElse(super.getMediaType(request, resource), MediaType.APPLICATION_OCTET_STREAM)
                 : MediaType.valueOf(type);
@@ -95,7 +95,7 @@ final class PageFolder extends ResourceHttpRequestHandler {
      * Returns whether a browser navigates to a path that a client-side router may handle. Such a path gets index.html.
      * A missing asset, such as an image, stays a 404.
      */
-    private static boolean isRoute(String path, HttpServletRequest request) {
+    private static boolean isClientSideRoute(String path, HttpServletRequest request) {
         return String.valueOf(request.getHeader("Accept")).contains(MediaType.TEXT_HTML_VALUE)
                 && !path.contains("/.")
                 && MediaTypeFactory.getMediaType(path).isEmpty();

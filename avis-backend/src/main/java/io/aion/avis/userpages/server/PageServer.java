@@ -34,9 +34,9 @@ public final class PageServer implements AutoCloseable {
      * The number of request processors, with their buffers, that Tomcat keeps for reuse. By default, it would keep 200
      * after a burst.
      */
-    private static final int KEPT_BUFFERS = 20;
+    private static final int PROCESSOR_CACHE_SIZE = 20;
 
-    private static final String BUNDLE = "page";
+    private static final String SSL_BUNDLE_NAME = "page";
 
     private final UserPage page;
     private final String pem;
@@ -45,7 +45,7 @@ public final class PageServer implements AutoCloseable {
     /**
      * Starts the server.
      *
-     * @param pem the PEM text from which {@code tls} was created
+     * @param pem the PEM text from which {@code parseSslBundle} was created
      * @throws IOException if the port can't be bound
      */
     public PageServer(UserPage page, String pem, Optional<SslBundle> tls, PageServlet servlet) throws IOException {
@@ -58,13 +58,13 @@ public final class PageServer implements AutoCloseable {
         TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory(page.port());
         factory.setAddress(address);
         tls.ifPresent(bundle -> {
-            factory.setSsl(Ssl.forBundle(BUNDLE));
-            factory.setSslBundles(new DefaultSslBundleRegistry(BUNDLE, bundle));
+            factory.setSsl(Ssl.forBundle(SSL_BUNDLE_NAME));
+            factory.setSslBundles(new DefaultSslBundleRegistry(SSL_BUNDLE_NAME, bundle));
         });
         factory.addConnectorCustomizers(connector -> {
             connector.getProtocolHandler().setExecutor(new VirtualThreadExecutor("page-" + page.name() + "-"));
             connector.setProperty("maxConnections", Integer.toString(MAX_CONNECTIONS));
-            connector.setProperty("processorCache", Integer.toString(KEPT_BUFFERS));
+            connector.setProperty("processorCache", Integer.toString(PROCESSOR_CACHE_SIZE));
             connector.setProperty("connectionTimeout", "20000");
             // Close idle connections soon: each browser keeps up to six, and all count towards the limit.
             connector.setProperty("keepAliveTimeout", "5000");
@@ -75,10 +75,10 @@ public final class PageServer implements AutoCloseable {
         });
         factory.addContextCustomizers(context -> {
             context.addServletContainerInitializer(new WsSci(), null);
-            ErrorReportValve errors = new ErrorReportValve();
-            errors.setShowReport(false);
-            errors.setShowServerInfo(false);
-            context.getParent().getPipeline().addValve(errors);
+            ErrorReportValve errorValve = new ErrorReportValve();
+            errorValve.setShowReport(false);
+            errorValve.setShowServerInfo(false);
+            context.getParent().getPipeline().addValve(errorValve);
         });
         server = factory.getWebServer(
                 context -> context.addServlet("page", servlet).addMapping("/*"));
@@ -91,7 +91,7 @@ public final class PageServer implements AutoCloseable {
     }
 
     /** Parses the private key and the certificates from PEM text. Throws {@link IOException} if they are unusable. */
-    public static SslBundle tls(UserPage page, String pem) throws IOException {
+    public static SslBundle parseSslBundle(UserPage page, String pem) throws IOException {
         try {
             PemContent content = Objects.requireNonNull(PemContent.of(pem));
             SslBundle bundle = SslBundle.of(
@@ -122,8 +122,8 @@ public final class PageServer implements AutoCloseable {
         return page;
     }
 
-    public boolean uses(String certificate) {
-        return pem.equals(certificate);
+    public boolean usesPem(String otherPem) {
+        return pem.equals(otherPem);
     }
 
     public String address() {

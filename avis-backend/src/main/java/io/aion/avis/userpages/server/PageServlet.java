@@ -46,17 +46,17 @@ public final class PageServlet extends HttpServlet {
     static final int MAX_BROWSERS = 100;
 
     /** The entry point of generated screens among the files of avis-frontend. */
-    public static final String SCREEN = "/screen.html";
+    public static final String SCREEN_HTML = "/screen.html";
 
     private static final Logger LOG = LoggerFactory.getLogger(PageServlet.class);
     private static final String API_PREFIX = "/aion/";
-    private static final Pattern SCREEN_PATH = Pattern.compile("/|/mark\\.svg|/assets/.*");
-    private static final String BEARER = "Bearer ";
+    private static final Pattern SCREEN_FILE_PATHS = Pattern.compile("/|/mark\\.svg|/assets/.*");
+    private static final String BEARER_PREFIX = "Bearer ";
     /** Hosts that are safe from DNS rebinding: IP addresses and local network names. */
-    private static final Pattern LOCAL_NAME =
+    private static final Pattern LOCAL_HOST_NAME =
             Pattern.compile("(?i)[^.]+|[0-9.]+|\\[.*]|.*\\.(local|localhost|internal|home\\.arpa)");
 
-    private static final List<String> FILE_HEADERS = List.of(
+    private static final List<String> RELAYED_FILE_HEADERS = List.of(
             "Content-Type",
             "Content-Length",
             "Content-Disposition",
@@ -72,9 +72,9 @@ public final class PageServlet extends HttpServlet {
     private final PageStatics statics;
     private final PageShow show;
     private final Supplier<String> version;
-    private final SignInForm form;
-    private final CallRate rate;
-    private final Semaphore browsers = new Semaphore(MAX_BROWSERS);
+    private final SignInForm signInForm;
+    private final CallRateLimiter rateLimiter;
+    private final Semaphore browserPermits = new Semaphore(MAX_BROWSERS);
 
     public PageServlet(UserPage page, PageDependencies dependencies, PipelineAccess pipeline) {
         this.page = page;
@@ -85,10 +85,10 @@ public final class PageServlet extends HttpServlet {
         statics = new PageStatics(page, pipeline);
         show = new PageShow(page, dependencies.home().data(), pipeline, dependencies.clock());
         version = page.folder().isEmpty()
-                ? () -> dependencies.built().version(SCREEN)
+                ? () -> dependencies.frontendFiles().contentHash(SCREEN_HTML)
                 : new PageVersion(dependencies.servicesDir().resolve(page.folder()))::current;
-        form = new SignInForm(page, dependencies.signIn());
-        rate = new CallRate(page.maxRate(), System::nanoTime);
+        signInForm = new SignInForm(page, dependencies.signIn());
+        rateLimiter = new CallRateLimiter(page.maxRate(), System::nanoTime);
     }
 
     @Override
@@ -134,8 +134,8 @@ public final class PageServlet extends HttpServlet {
     private void serveScreen(String path, HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
         if (!ApiGuard.isReading(request)
-                || !SCREEN_PATH.matcher(path).matches()
-                || !dependencies.built().send(path.equals("/") ? SCREEN : path, request, response)) {
+                || !SCREEN_FILE_PATHS.matcher(path).matches()
+                || !dependencies.frontendFiles().send(path.equals("/") ? SCREEN_HTML : path, request, response)) {
             throw ProblemException.notFound("this screen has no such file");
         }
     }
@@ -146,7 +146,7 @@ public final class PageServlet extends HttpServlet {
      */
     private void checkHost(String host) {
         if (page.certificate().isEmpty()
-                && !LOCAL_NAME.matcher(host).matches()
+                && !LOCAL_HOST_NAME.matcher(host).matches()
                 && dependencies.allowedHosts().stream().noneMatch(host::equalsIgnoreCase)) {
             throw ProblemResponses.of(
                     HttpStatus.MISDIRECTED_REQUEST,
@@ -166,34 +166,34 @@ public final class PageServlet extends HttpServlet {
                     "only the page itself may call this; a reverse proxy must pass on Host with its port");
         }
         // Split "send/camera" into the call "send/" and the name "camera".
-        int slash = path.indexOf('/') + 1;
-        String name = path.substring(slash);
-        switch (request.getMethod() + " " + (slash == 0 ? path : path.substring(0, slash))) {
+        int nameStart = path.indexOf('/') + 1;
+        String name = path.substring(nameStart);
+        switch (request.getMethod() + " " + (nameStart == 0 ? path : path.substring(0, nameStart))) {
             case "GET page.js" -> ClientScript.write(response);
-            case "GET sign-in" -> form.show(request, response, "");
-            case "POST sign-in" -> form.submit(request, response);
-            case "POST sign-out" -> dependencies.signIn().signOut(page, session(request));
+            case "GET sign-in" -> signInForm.show(request, response, "");
+            case "POST sign-in" -> signInForm.submit(request, response);
+            case "POST sign-out" -> dependencies.signIn().signOut(page, sessionId(request));
             case "GET socket" ->
                 new PageSocket(
                                 page,
                                 dependencies,
                                 pipeline,
-                                browsers,
+                                browserPermits,
                                 () -> new PageUpdates(page, pipeline, show, version, dependencies.clock()))
                         .accept(request, response);
             case "GET file", "HEAD file" -> relayFile(request, response);
-            case "POST send/" -> json(response, changes(request).send(sending, name));
+            case "POST send/" -> writeJson(response, authorizeChanges(request).send(sending, name));
             case "GET static/" -> {
                 requireUser(request);
-                json(response, statics.read(name));
+                writeJson(response, statics.read(name));
             }
             case "POST static/", "PUT static/" ->
-                json(response, changes(request).write(statics, name));
-            case "DELETE static/" -> json(response, changes(request).delete(statics, name, parameter(request, "id")));
+                writeJson(response, authorizeChanges(request).writeStatic(statics, name));
+            case "DELETE static/" -> writeJson(response, authorizeChanges(request).deleteStatic(statics, name, parameter(request, "id")));
             case "GET history/" -> {
                 requireUser(request);
                 ShowItem.FieldPath field = new ShowItem.FieldPath(name, parameter(request, "field"));
-                json(
+                writeJson(
                         response,
                         show.history(
                                 field,
@@ -203,42 +203,42 @@ public final class PageServlet extends HttpServlet {
             }
             case "GET trend/" -> {
                 requireUser(request);
-                json(response, show.trends().trend(name, key -> parameter(request, key)));
+                writeJson(response, show.trends().trend(name, key -> parameter(request, key)));
             }
             case "GET alarms" -> {
                 requireUser(request);
-                json(response, show.trends().alarms(key -> parameter(request, key)));
+                writeJson(response, show.trends().alarms(key -> parameter(request, key)));
             }
             case "GET tags/" -> {
                 requireUser(request);
-                json(response, show.trends().tags(name, key -> parameter(request, key)));
+                writeJson(response, show.trends().tags(name, key -> parameter(request, key)));
             }
-            case "POST show/" -> json(response, changes(request).set(show, name));
+            case "POST show/" -> writeJson(response, authorizeChanges(request).operateControl(show, name));
             case "POST lookup/" -> {
                 String user = requireWriter(request);
-                json(response, Map.of("flow", show.lookUp(name, PageMetadata.parse(request.getInputStream()), user)));
+                writeJson(response, Map.of("flow", show.lookUp(name, PageMetadata.parse(request.getInputStream()), user)));
             }
-            case "POST seen" -> json(response, changes(request).acknowledge(show));
-            case "POST shelve" -> json(response, changes(request).shelve(show));
-            case "POST forget/" -> json(response, changes(request).forget(show, name));
+            case "POST seen" -> writeJson(response, authorizeChanges(request).acknowledge(show));
+            case "POST shelve" -> writeJson(response, authorizeChanges(request).shelve(show));
+            case "POST forget/" -> writeJson(response, authorizeChanges(request).forget(show, name));
             default ->
                 throw ProblemException.notFound("all below " + API_PREFIX + " is AION's, and it has no such call");
         }
     }
 
-    private PageChanges changes(HttpServletRequest request) {
+    private PageChanges authorizeChanges(HttpServletRequest request) {
         return new PageChanges(
                 page.name(),
                 dependencies.audit(),
                 requireWriter(request),
-                dependencies.signIn().role(page, session(request)),
+                dependencies.signIn().role(page, sessionId(request)),
                 request);
     }
 
     private String requireUser(HttpServletRequest request) {
         return dependencies
                 .signIn()
-                .user(page, session(request))
+                .user(page, sessionId(request))
                 .orElseThrow(() ->
                         ProblemResponses.of(HttpStatus.UNAUTHORIZED, "this page needs a sign-in at /aion/sign-in"));
     }
@@ -246,7 +246,7 @@ public final class PageServlet extends HttpServlet {
     /** Authenticates a modifying request, applies the page's rate limit, and returns the user. */
     private String requireWriter(HttpServletRequest request) {
         String user = requireUser(request);
-        if (!rate.tryAcquire()) {
+        if (!rateLimiter.tryAcquire()) {
             throw ProblemResponses.of(
                     HttpStatus.TOO_MANY_REQUESTS,
                     "'maxRate' of the page " + page.name() + " allows " + page.maxRate()
@@ -256,9 +256,9 @@ public final class PageServlet extends HttpServlet {
     }
 
     /** Reads the session id from the bearer token. A cookie would leak to other pages, because cookies ignore ports. */
-    private static String session(HttpServletRequest request) {
+    private static String sessionId(HttpServletRequest request) {
         String authorization = Objects.requireNonNullElse(request.getHeader("Authorization"), "");
-        return authorization.startsWith(BEARER) ? authorization.substring(BEARER.length()) : "";
+        return authorization.startsWith(BEARER_PREFIX) ? authorization.substring(BEARER_PREFIX.length()) : "";
     }
 
     /**
@@ -267,13 +267,13 @@ public final class PageServlet extends HttpServlet {
      */
     private void relayFile(HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
-        Map<String, String> range = Stream.of("Range", "If-Range")
+        Map<String, String> rangeHeaders = Stream.of("Range", "If-Range")
                 .filter(name -> request.getHeader(name) != null)
                 .collect(Collectors.toMap(name -> name, request::getHeader));
         try (ServiceAnswer file =
-                pipeline.calls().file(request.getMethod(), String.valueOf(request.getQueryString()), range)) {
+                pipeline.calls().fetchFile(request.getMethod(), String.valueOf(request.getQueryString()), rangeHeaders)) {
             response.setStatus(file.status());
-            FILE_HEADERS.forEach(name -> file.header(name).ifPresent(value -> response.setHeader(name, value)));
+            RELAYED_FILE_HEADERS.forEach(name -> file.header(name).ifPresent(value -> response.setHeader(name, value)));
             file.body().transferTo(response.getOutputStream());
         }
     }
@@ -282,7 +282,7 @@ public final class PageServlet extends HttpServlet {
         return Objects.requireNonNullElse(request.getParameter(name), "");
     }
 
-    private static void json(HttpServletResponse response, Object value) throws IOException {
+    private static void writeJson(HttpServletResponse response, Object value) throws IOException {
         response.setContentType("application/json");
         response.getOutputStream()
                 .write(JsonText.escapeSurrogates(JsonMapper.shared().writeValueAsString(value))

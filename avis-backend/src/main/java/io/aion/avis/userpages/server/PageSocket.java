@@ -45,37 +45,37 @@ final class PageSocket extends Endpoint {
 
     private static final Logger LOG = LoggerFactory.getLogger(PageSocket.class);
     /** The browser reconnects after three missed heartbeats. */
-    private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
 
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_MESSAGE = 32 << 10;
+    private static final Duration PONG_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_MESSAGE_CHARS = 32 << 10;
     /** The base of the application's close codes. Each is 4000 plus the equivalent HTTP status. */
-    private static final int CLOSE_CODES = 4_000;
+    private static final int CLOSE_CODE_BASE = 4_000;
 
     private final UserPage page;
     private final PageDependencies dependencies;
     private final PipelineAccess pipeline;
     /** Limits the page's open sockets. Each socket holds one permit. */
-    private final Semaphore browsers;
-    private final Supplier<PageUpdates> newUpdates;
-    private final CallRate messageRate;
+    private final Semaphore browserPermits;
+    private final Supplier<PageUpdates> updatesFactory;
+    private final CallRateLimiter messageLimiter;
     private volatile @Nullable JsonNode subscriptions;
-    private volatile long lastPong = System.nanoTime();
+    private volatile long lastPongNanos = System.nanoTime();
 
     PageSocket(
             UserPage page,
             PageDependencies dependencies,
             PipelineAccess pipeline,
-            Semaphore browsers,
-            Supplier<PageUpdates> newUpdates) {
-        this.newUpdates = newUpdates;
+            Semaphore browserPermits,
+            Supplier<PageUpdates> updatesFactory) {
+        this.updatesFactory = updatesFactory;
         this.page = page;
         this.dependencies = dependencies;
         this.pipeline = pipeline;
-        this.browsers = browsers;
+        this.browserPermits = browserPermits;
         // A browser resends its subscriptions twice for each reply that it awaits: to add the flow, and to remove it.
         // Allow another 100 messages a second for other changes.
-        messageRate = new CallRate(2 * page.maxRate() + 100, System::nanoTime);
+        messageLimiter = new CallRateLimiter(2 * page.maxRate() + 100, System::nanoTime);
     }
 
     /** Upgrades the request to a WebSocket. */
@@ -89,7 +89,7 @@ final class PageSocket extends Endpoint {
 
                     /** Disables compression, which would be repeated for every browser. */
                     @Override
-                    public List<Extension> getNegotiatedExtensions(List<Extension> installed, List<Extension> asked) {
+                    public List<Extension> getNegotiatedExtensions(List<Extension> installed, List<Extension> requested) {
                         return List.of();
                     }
                 })
@@ -104,14 +104,14 @@ final class PageSocket extends Endpoint {
 
     @Override
     public void onOpen(Session socket, EndpointConfig config) {
-        if (!browsers.tryAcquire()) {
+        if (!browserPermits.tryAcquire()) {
             close(socket, HttpStatus.TOO_MANY_REQUESTS);
             return;
         }
-        socket.setMaxTextMessageBufferSize(MAX_MESSAGE);
-        socket.addMessageHandler(PongMessage.class, _ -> lastPong = System.nanoTime());
+        socket.setMaxTextMessageBufferSize(MAX_MESSAGE_CHARS);
+        socket.addMessageHandler(PongMessage.class, _ -> lastPongNanos = System.nanoTime());
         socket.addMessageHandler(String.class, text -> {
-            if (messageRate.tryAcquire()) {
+            if (messageLimiter.tryAcquire()) {
                 subscriptions = JsonMapper.shared().readTree(text);
                 pipeline.changes().raise();
             } else {
@@ -136,16 +136,16 @@ final class PageSocket extends Endpoint {
      * ends.
      */
     private void run(Session socket) {
-        HttpStatus status = HttpStatus.REQUEST_TIMEOUT;
-        try (PageUpdates updates = newUpdates.get()) {
+        HttpStatus closeStatus = HttpStatus.REQUEST_TIMEOUT;
+        try (PageUpdates updates = updatesFactory.get()) {
             // The number of change signals seen so far. With -1, the first wait returns at once.
-            long seen = -1;
-            long lastBeat = System.nanoTime() - HEARTBEAT.toNanos();
-            while (socket.isOpen() && System.nanoTime() - lastPong < IDLE_TIMEOUT.toNanos()) {
-                long untilBeat = subscriptions == null
-                        ? HEARTBEAT.toNanos()
-                        : lastBeat + HEARTBEAT.toNanos() - System.nanoTime();
-                seen = pipeline.changes().await(seen, Duration.ofNanos(untilBeat));
+            long signalCount = -1;
+            long lastHeartbeatNanos = System.nanoTime() - HEARTBEAT_INTERVAL.toNanos();
+            while (socket.isOpen() && System.nanoTime() - lastPongNanos < PONG_TIMEOUT.toNanos()) {
+                long nanosUntilHeartbeat = subscriptions == null
+                        ? HEARTBEAT_INTERVAL.toNanos()
+                        : lastHeartbeatNanos + HEARTBEAT_INTERVAL.toNanos() - System.nanoTime();
+                signalCount = pipeline.changes().await(signalCount, Duration.ofNanos(nanosUntilHeartbeat));
                 JsonNode request = subscriptions;
                 if (request == null) {
                     continue;
@@ -153,25 +153,25 @@ final class PageSocket extends Endpoint {
                 Optional<String> user =
                         dependencies.signIn().user(page, request.path("session").asString(""));
                 if (user.isEmpty()) {
-                    status = HttpStatus.UNAUTHORIZED;
+                    closeStatus = HttpStatus.UNAUTHORIZED;
                     break;
                 }
-                boolean beatDue = System.nanoTime() - lastBeat >= HEARTBEAT.toNanos();
-                if (beatDue) {
-                    lastBeat = System.nanoTime();
+                boolean isHeartbeatDue = System.nanoTime() - lastHeartbeatNanos >= HEARTBEAT_INTERVAL.toNanos();
+                if (isHeartbeatDue) {
+                    lastHeartbeatNanos = System.nanoTime();
                     socket.getBasicRemote().sendPing(ByteBuffer.allocate(0));
                 }
                 Optional<Role> role =
                         dependencies.signIn().role(page, request.path("session").asString(""));
-                if (updates.send(request, user.get(), role, beatDue, socket.getBasicRemote()::sendText)) {
+                if (updates.send(request, user.get(), role, isHeartbeatDue, socket.getBasicRemote()::sendText)) {
                     Thread.sleep(batchDelay());
                 }
             }
         } catch (IOException | IllegalStateException | JacksonException | InterruptedException e) {
             LOG.debug("a browser of the page {} has gone: {}", page.name(), e.toString());
         } finally {
-            browsers.release();
-            close(socket, status);
+            browserPermits.release();
+            close(socket, closeStatus);
         }
     }
 
@@ -181,14 +181,14 @@ final class PageSocket extends Endpoint {
      * microservices.
      */
     private Duration batchDelay() {
-        long open = PageServlet.MAX_BROWSERS - browsers.availablePermits();
-        return Duration.ofMillis(Math.clamp(3 * open, 40, 150));
+        long openBrowsers = PageServlet.MAX_BROWSERS - browserPermits.availablePermits();
+        return Duration.ofMillis(Math.clamp(3 * openBrowsers, 40, 150));
     }
 
     private static void close(Session socket, HttpStatus status) {
         try {
             socket.close(new CloseReason(
-                    CloseReason.CloseCodes.getCloseCode(CLOSE_CODES + status.value()), status.getReasonPhrase()));
+                    CloseReason.CloseCodes.getCloseCode(CLOSE_CODE_BASE + status.value()), status.getReasonPhrase()));
         } catch (IOException | IllegalStateException e) {
             LOG.debug("a socket was closed already: {}", e.toString());
         }

@@ -3,8 +3,8 @@ package io.aion.avis.userpages.server;
 import io.aion.avis.signin.access.Role;
 import io.aion.avis.userpages.followed.FollowedKanban;
 import io.aion.avis.userpages.followed.JsonText;
-import io.aion.avis.userpages.followed.PageMemory;
-import io.aion.avis.userpages.pipeline.FlowAnswers;
+import io.aion.avis.userpages.followed.LatestPageData;
+import io.aion.avis.userpages.pipeline.FlowReplies;
 import io.aion.avis.userpages.pipeline.KanbanFeed;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.pipeline.TopicWatches;
@@ -49,7 +49,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class PageUpdates implements AutoCloseable {
 
     /** A frame is sent when it has this many characters. */
-    private static final int FRAME_CHARS = 64 << 10;
+    private static final int MAX_FRAME_CHARS = 64 << 10;
 
     private final UserPage page;
     private final PipelineAccess pipeline;
@@ -57,26 +57,26 @@ final class PageUpdates implements AutoCloseable {
     private final PageShow show;
     private final Supplier<String> version;
     private final Clock clock;
-    private final Map<String, TopicWatches.Listing> sentTopics = new HashMap<>();
-    private final Set<String> answered = new HashSet<>();
+    private final Map<String, TopicWatches.TopicListing> sentTopics = new HashMap<>();
+    private final Set<String> answeredFlows = new HashSet<>();
     private final StringBuilder frame = new StringBuilder();
     /**
      * The microservices of which the browser may have missed a kanban. Each stays here until its next kanban is sent.
      */
-    private final Set<String> missed = new HashSet<>();
+    private final Set<String> servicesWithGap = new HashSet<>();
 
-    private final Set<String> sentLatest = new HashSet<>();
+    private final Set<String> servicesWithLatestSent = new HashSet<>();
     /** The position of the last kanban that was considered for this browser, or 0 before the first update. */
     private long position;
 
     private long round;
     private boolean awaitsReply;
-    private String sentShow = "";
+    private String sentShowJson = "";
     /** The JSON of the last state that was sent, or empty on a new connection. */
-    private String state = "";
+    private String sentStateJson = "";
 
-    private String problem = "";
-    private String detail = "";
+    private String problemCode = "";
+    private String problemDetail = "";
 
     PageUpdates(UserPage page, PipelineAccess pipeline, PageShow show, Supplier<String> version, Clock clock) {
         this.show = show;
@@ -88,7 +88,7 @@ final class PageUpdates implements AutoCloseable {
     }
 
     /** Sends a frame, and blocks while the browser does not read. */
-    interface Frames {
+    interface FrameSender {
         void send(String text) throws IOException;
     }
 
@@ -96,78 +96,78 @@ final class PageUpdates implements AutoCloseable {
      * Sends all pending updates. Returns whether the caller may pause, so that further kanban can gather into one
      * frame. It may if kanban were sent and the browser awaits no reply.
      */
-    boolean send(JsonNode request, String user, Optional<Role> role, boolean heartbeat, Frames out)
+    boolean send(JsonNode request, String user, Optional<Role> role, boolean isHeartbeat, FrameSender out)
             throws IOException, InterruptedException {
-        problem = "";
-        detail = "";
+        problemCode = "";
+        problemDetail = "";
         boolean needsLog = !page.follows().isEmpty()
                 || !page.sends().isEmpty()
                 || !page.show().isEmpty();
         // On a new connection, wait for the log reader to start instead of showing an error.
-        boolean logIsCurrent = !needsLog || (state.isEmpty() ? feed.awaitReading() : feed.use());
-        if (!logIsCurrent) {
-            report("unavailable", "AION can't read the log of RabbitMQ now, or is catching up with it");
+        boolean isFeedUpToDate = !needsLog || (sentStateJson.isEmpty() ? feed.awaitUpToDate() : feed.keepAlive());
+        if (!isFeedUpToDate) {
+            reportProblem("unavailable", "AION can't read the log of RabbitMQ now, or is catching up with it");
         }
         if (round != request.path("round").asLong(0)) {
             round = request.path("round").asLong(0);
             sentTopics.clear();
-            sentLatest.clear();
-            sentShow = "";
+            servicesWithLatestSent.clear();
+            sentShowJson = "";
         }
-        sendAnswers(names(request, "flows"), out);
-        sendTopics(names(request, "topics"), out);
-        boolean sentKanban = logIsCurrent && sendKanban(request, out);
+        sendFlowResults(stringSet(request, "flows"), out);
+        sendTopics(stringSet(request, "topics"), out);
+        boolean hasSentKanban = isFeedUpToDate && sendKanban(request, out);
         if (request.path("show").asBoolean(false)) {
-            sendShow(role, heartbeat, out);
+            sendShow(role, isHeartbeat, out);
         }
         String newState = JsonMapper.shared()
                 .createObjectNode()
                 .put("user", user)
                 .put("maxSize", page.maxSize())
-                .put("problem", problem)
-                .put("detail", detail)
+                .put("problem", problemCode)
+                .put("detail", problemDetail)
                 .put("version", version.get())
-                .put("missed", !missed.isEmpty())
+                .put("missed", !servicesWithGap.isEmpty())
                 .toString();
-        if (heartbeat || !newState.equals(state)) {
-            state = newState;
+        if (isHeartbeat || !newState.equals(sentStateJson)) {
+            sentStateJson = newState;
             // Until kanban have been sent on this connection, echo the browser's own position.
-            long signed = position == 0 ? request.path("position").asLong(0) : signed(position);
-            add("{\"type\":\"state\",\"position\":" + signed + ",\"state\":" + state + "}", out);
+            long reportedPosition = position == 0 ? request.path("position").asLong(0) : withGapSign(position);
+            addToFrame("{\"type\":\"state\",\"position\":" + reportedPosition + ",\"state\":" + sentStateJson + "}", out);
         }
         flush(out);
-        return sentKanban && !awaitsReply;
+        return hasSentKanban && !awaitsReply;
     }
 
     /** Sends the result of each flow that the browser has started and is waiting for, once that flow has ended. */
-    private void sendAnswers(Set<String> flows, Frames out) throws IOException {
-        answered.retainAll(flows);
+    private void sendFlowResults(Set<String> flows, FrameSender out) throws IOException {
+        answeredFlows.retainAll(flows);
         for (String flow : flows) {
-            Optional<FlowAnswers.Answer> answer = answered.contains(flow) ? Optional.empty() : feed.answer(page, flow);
-            if (answer.isPresent()) {
-                answered.add(flow);
-                String members = answer.get()
+            Optional<FlowReplies.FlowResult> result = answeredFlows.contains(flow) ? Optional.empty() : feed.flowResult(page, flow);
+            if (result.isPresent()) {
+                answeredFlows.add(flow);
+                String members = result.get()
                         .kanban()
                         .map(kanban -> "," + kanban.jsonMembers(clock))
                         .orElse("");
-                add("{\"type\":\"answer\",\"flow\":\"" + flow + "\"" + members + "}", out);
+                addToFrame("{\"type\":\"answer\",\"flow\":\"" + flow + "\"" + members + "}", out);
             }
         }
-        setAwaitsReply(answered.size() < flows.size());
+        setAwaitsReply(answeredFlows.size() < flows.size());
     }
 
-    private void sendTopics(Set<String> topics, Frames out) throws IOException {
+    private void sendTopics(Set<String> topics, FrameSender out) throws IOException {
         sentTopics.keySet().retainAll(topics);
         for (String topic : topics) {
             if (!page.mayRead(topic)) {
-                refuse("reads", topic);
+                reportNotListed("reads", topic);
                 continue;
             }
-            TopicWatches.Listing listing = pipeline.topics().current(topic);
+            TopicWatches.TopicListing listing = pipeline.topics().current(topic);
             if (!listing.problem().isEmpty()) {
-                report("unavailable", listing.problem());
-            } else if (!listing.entries().isEmpty() && !listing.equals(sentTopics.put(topic, listing))) {
-                add("{\"type\":\"static\",\"topic\":\"" + topic + "\",\"entries\":" + listing.entries() + "}", out);
+                reportProblem("unavailable", listing.problem());
+            } else if (!listing.entriesJson().isEmpty() && !listing.equals(sentTopics.put(topic, listing))) {
+                addToFrame("{\"type\":\"static\",\"topic\":\"" + topic + "\",\"entries\":" + listing.entriesJson() + "}", out);
             }
         }
     }
@@ -176,15 +176,15 @@ final class PageUpdates implements AutoCloseable {
      * Sends the state of the dashboard that the page's {@code show} setting defines, after a change or with a
      * heartbeat.
      */
-    private void sendShow(Optional<Role> role, boolean heartbeat, Frames out) throws IOException {
-        String json = show.current();
-        if (heartbeat || !json.equals(sentShow)) {
-            sentShow = json;
-            boolean operator = role.equals(Optional.of(Role.OPERATOR));
+    private void sendShow(Optional<Role> role, boolean isHeartbeat, FrameSender out) throws IOException {
+        String json = show.currentJson();
+        if (isHeartbeat || !json.equals(sentShowJson)) {
+            sentShowJson = json;
+            boolean isOperator = role.equals(Optional.of(Role.OPERATOR));
             boolean mayShelve = role.filter(Role::mayShelve).isPresent();
-            add(
-                    "{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + operator + ",\"mayShelve\":"
-                            + mayShelve + ",\"show\":" + sentShow + "}",
+            addToFrame(
+                    "{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + isOperator + ",\"mayShelve\":"
+                            + mayShelve + ",\"show\":" + sentShowJson + "}",
                     out);
         }
     }
@@ -193,34 +193,34 @@ final class PageUpdates implements AutoCloseable {
      * Sends the new kanban of the subscribed microservices, and returns whether there were any. The first call resumes
      * at the browser's position or, if it has none, at the present.
      */
-    private boolean sendKanban(JsonNode request, Frames out) throws IOException {
-        Set<String> services = names(request, "services");
+    private boolean sendKanban(JsonNode request, FrameSender out) throws IOException {
+        Set<String> services = stringSet(request, "services");
         services.stream()
                 .filter(service -> !page.follows().contains(service))
-                .forEach(service -> refuse("follows", service));
+                .forEach(service -> reportNotListed("follows", service));
         services.retainAll(page.follows());
         if (position == 0) {
-            long given = request.path("position").asLong(0);
-            position = given == 0 ? pipeline.followed().position() : Math.abs(given);
+            long resumePosition = request.path("position").asLong(0);
+            position = resumePosition == 0 ? pipeline.followed().position() : Math.abs(resumePosition);
             // A negative position means that the browser had a gap. The gap remains for each microservice without a
             // latest kanban to send.
             services.stream()
                     .filter(service ->
-                            given < 0 && pipeline.followed().newest(service).isEmpty())
-                    .forEach(missed::add);
+                            resumePosition < 0 && pipeline.followed().latestKanban(service).isEmpty())
+                    .forEach(servicesWithGap::add);
         }
         FollowedKanban.Updates updates = pipeline.followed().since(position, services);
-        missed.addAll(updates.missed());
-        missed.retainAll(services);
-        for (FollowedKanban.Item item : updates.kanban()) {
-            boolean gap = missed.remove(item.kanban().service()) || item.gap();
-            add(
-                    "{\"type\":\"kanban\",\"position\":" + signed(item.position()) + ",\"gap\":" + gap + ","
+        servicesWithGap.addAll(updates.servicesWithGap());
+        servicesWithGap.retainAll(services);
+        for (FollowedKanban.PositionedKanban item : updates.kanban()) {
+            boolean gap = servicesWithGap.remove(item.kanban().service()) || item.gap();
+            addToFrame(
+                    "{\"type\":\"kanban\",\"position\":" + withGapSign(item.position()) + ",\"gap\":" + gap + ","
                             + item.kanban().jsonMembers(clock) + "}",
                     out);
         }
         position = updates.position();
-        services.retainAll(names(request, "latest"));
+        services.retainAll(stringSet(request, "latest"));
         sendLatest(services, out);
         return !updates.kanban().isEmpty();
     }
@@ -229,48 +229,48 @@ final class PageUpdates implements AutoCloseable {
      * Sends each microservice's latest kanban once per round. Skips a kanban that is newer than {@link #position},
      * because the next update sends it anyway.
      */
-    private void sendLatest(Set<String> services, Frames out) throws IOException {
-        sentLatest.retainAll(services);
+    private void sendLatest(Set<String> services, FrameSender out) throws IOException {
+        servicesWithLatestSent.retainAll(services);
         for (String service : services) {
-            Optional<PageMemory.Newest> newest =
-                    sentLatest.add(service) ? pipeline.followed().newest(service) : Optional.empty();
-            if (newest.isPresent() && newest.get().position() <= position) {
-                add("{\"type\":\"latest\"," + newest.get().kanban().jsonMembers(clock) + "}", out);
+            Optional<LatestPageData.LatestKanban> latest =
+                    servicesWithLatestSent.add(service) ? pipeline.followed().latestKanban(service) : Optional.empty();
+            if (latest.isPresent() && latest.get().position() <= position) {
+                addToFrame("{\"type\":\"latest\"," + latest.get().kanban().jsonMembers(clock) + "}", out);
             }
         }
     }
 
     /** Negates a position if the browser may have missed kanban. The browser sends it back when it reconnects. */
-    private long signed(long at) {
-        return missed.isEmpty() ? at : -at;
+    private long withGapSign(long value) {
+        return servicesWithGap.isEmpty() ? value : -value;
     }
 
-    private void refuse(String key, String name) {
-        report(
+    private void reportNotListed(String settingName, String name) {
+        reportProblem(
                 "forbidden",
-                String.valueOf(PageMetadata.notListed(page, key, name).getBody().getDetail()));
+                String.valueOf(PageMetadata.notListedError(page, settingName, name).getBody().getDetail()));
     }
 
-    private void report(String code, String why) {
-        problem = code;
-        detail = why;
+    private void reportProblem(String code, String message) {
+        problemCode = code;
+        problemDetail = message;
     }
 
-    private void setAwaitsReply(boolean now) {
-        if (now != awaitsReply) {
-            awaitsReply = now;
-            feed.trackWaiter(now);
+    private void setAwaitsReply(boolean value) {
+        if (value != awaitsReply) {
+            awaitsReply = value;
+            feed.trackWaiter(value);
         }
     }
 
-    private void add(String message, Frames out) throws IOException {
+    private void addToFrame(String message, FrameSender out) throws IOException {
         frame.append(frame.isEmpty() ? '[' : ',').append(message);
-        if (frame.length() >= FRAME_CHARS) {
+        if (frame.length() >= MAX_FRAME_CHARS) {
             flush(out);
         }
     }
 
-    private void flush(Frames out) throws IOException {
+    private void flush(FrameSender out) throws IOException {
         if (!frame.isEmpty()) {
             String text = frame.append(']').toString();
             frame.setLength(0);
@@ -279,7 +279,7 @@ final class PageUpdates implements AutoCloseable {
         }
     }
 
-    private static Set<String> names(JsonNode request, String member) {
+    private static Set<String> stringSet(JsonNode request, String member) {
         return request.path(member)
                 .valueStream()
                 .map(name -> name.asString(""))

@@ -20,21 +20,21 @@ final class PageVersion {
     private static final int MAX_FILES = 5_000;
 
     private final Path folder;
-    private long lastScan = System.nanoTime();
+    private long lastScanNanos = System.nanoTime();
     private long lastHash;
     private long stableHash;
 
     PageVersion(Path folder) {
         this.folder = folder;
-        lastHash = fingerprint();
+        lastHash = hashCodeFiles();
         stableHash = lastHash;
     }
 
     /** Returns the version. It changes only after two scans agree, so that no browser loads a half-copied page. */
     synchronized String current() {
-        if (System.nanoTime() - lastScan >= SCAN_INTERVAL.toNanos()) {
-            lastScan = System.nanoTime();
-            long hash = fingerprint();
+        if (System.nanoTime() - lastScanNanos >= SCAN_INTERVAL.toNanos()) {
+            lastScanNanos = System.nanoTime();
+            long hash = hashCodeFiles();
             stableHash = hash == lastHash && hash != 0 ? hash : stableHash;
             lastHash = hash;
         }
@@ -42,42 +42,42 @@ final class PageVersion {
     }
 
     /** Hashes the names, sizes and times of the code files. Returns 0 if the folder is missing or has none. */
-    private long fingerprint() {
+    private long hashCodeFiles() {
         try {
-            Walk walk = new Walk(folder.toRealPath());
-            Files.walkFileTree(walk.root, walk);
-            return walk.sum;
+            CodeFileHasher hasher = new CodeFileHasher(folder.toRealPath());
+            Files.walkFileTree(hasher.root, hasher);
+            return hasher.hashSum;
         } catch (IOException e) {
             return 0;
         }
     }
 
-    private static final class Walk extends SimpleFileVisitor<Path> {
+    private static final class CodeFileHasher extends SimpleFileVisitor<Path> {
 
         private final Path root;
-        private long sum;
-        private int files;
+        private long hashSum;
+        private int visitedFiles;
 
-        Walk(Path root) {
+        CodeFileHasher(Path root) {
             this.root = root;
         }
 
         @Override
         public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
             String name = String.valueOf(directory.getFileName());
-            boolean skipped = !directory.equals(root) && (name.startsWith(".") || name.equals("node_modules"));
-            return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            boolean shouldSkip = !directory.equals(root) && (name.startsWith(".") || name.equals("node_modules"));
+            return shouldSkip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
         }
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             if (CODE_FILE.matcher(file.toString()).matches()) {
-                sum += Objects.hash(
+                hashSum += Objects.hash(
                         file.toString(),
                         attributes.size(),
                         attributes.lastModifiedTime().toMillis());
             }
-            return ++files < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+            return ++visitedFiles < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
         }
 
         @Override

@@ -29,7 +29,7 @@ final class SignInForm {
     /** Matches a safe return address: a path on this origin, and an optional fragment. */
     private static final Pattern RETURN_URL = Pattern.compile("(/(?!/)[!-~&&[^#\\\\]]*)(#[!-~]*)?");
 
-    private static final String HTML = """
+    private static final String HTML_TEMPLATE = """
             <!doctype html>
             <html lang="%4$s">
             <meta charset="utf-8">
@@ -52,13 +52,13 @@ final class SignInForm {
             </html>
             """;
 
-    private static final String NO_USERS = """
+    private static final String NO_USERS_HINT = """
             <p>Nobody can sign in yet. On the device, run <code>aionctl web user add NAME --role %s</code>.
             Or give this page <code>access: open</code> in services.yml.</p>
             """;
 
     /** The translations, keyed by the start of the English text. */
-    private static final Map<String, String> JAPANESE = Map.of(
+    private static final Map<String, String> JAPANESE_TEXTS = Map.of(
             "Sign in to %s",
             "%s にサインイン",
             "Sign in",
@@ -95,18 +95,18 @@ final class SignInForm {
                 .findFirst()
                 .orElse("en");
         UnaryOperator<String> translate = language.equals("ja") ? SignInForm::inJapanese : text -> text;
-        String advice = signIn.hasUsers(page)
+        String noUsersHint = signIn.hasUsers(page)
                 ? ""
-                : translate.apply(NO_USERS).formatted(page.access().name().toLowerCase(Locale.ROOT));
+                : translate.apply(NO_USERS_HINT).formatted(page.access().name().toLowerCase(Locale.ROOT));
         response.setHeader(
                 "Content-Security-Policy",
                 "sandbox allow-forms; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");
         response.setContentType("text/html;charset=UTF-8");
         response.getWriter()
-                .write(HTML.formatted(
+                .write(HTML_TEMPLATE.formatted(
                         translate.apply("Sign in to %s").formatted(HtmlUtils.htmlEscape(page.name())),
                         HtmlUtils.htmlEscape(translate.apply(problem)),
-                        advice,
+                        noUsersHint,
                         language,
                         translate.apply("Name"),
                         translate.apply("Password"),
@@ -118,10 +118,10 @@ final class SignInForm {
      * longest sorts last.
      */
     private static String inJapanese(String text) {
-        return JAPANESE.keySet().stream()
+        return JAPANESE_TEXTS.keySet().stream()
                 .filter(text::startsWith)
                 .max(Comparator.naturalOrder())
-                .map(JAPANESE::get)
+                .map(JAPANESE_TEXTS::get)
                 .orElse(text);
     }
 
@@ -132,13 +132,13 @@ final class SignInForm {
         request.setCharacterEncoding(StandardCharsets.UTF_8);
         try {
             String session = signIn.signIn(page, parameter(request, "name"), parameter(request, "password"), request);
-            Matcher back = RETURN_URL.matcher(parameter(request, "back"));
-            boolean valid = back.matches();
+            Matcher returnUrl = RETURN_URL.matcher(parameter(request, "back"));
+            boolean isSafeUrl = returnUrl.matches();
             response.setStatus(HttpStatus.SEE_OTHER.value());
             response.setHeader(
                     "Location",
-                    (valid ? back.group(1) : "/") + "#aion-session=" + session
-                            + (valid ? Objects.requireNonNullElse(back.group(2), "") : ""));
+                    (isSafeUrl ? returnUrl.group(1) : "/") + "#aion-session=" + session
+                            + (isSafeUrl ? Objects.requireNonNullElse(returnUrl.group(2), "") : ""));
         } catch (ErrorResponseException e) {
             String detail = String.valueOf(e.getBody().getDetail());
             response.setStatus(e.getStatusCode().value());

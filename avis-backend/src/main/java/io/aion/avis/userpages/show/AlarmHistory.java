@@ -22,9 +22,9 @@ import tools.jackson.databind.JsonNode;
  * Reads the past alarms of the given rules from the log, and links each alarm to the trend chart of its cause. A
  * "thing" is the machine or other item that an alarm is about. Times are in epoch milliseconds.
  *
- * @param grants tests whether the caller may see the values of a microservice's field
+ * @param mayRead tests whether the caller may see the values of a microservice's field
  */
-public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<String, String> grants) {
+public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<String, String> mayRead) {
 
     /**
      * One page of alarm events, in no particular order.
@@ -63,95 +63,95 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     public Part read(ServiceCalls calls, String thing, String from, String to) throws InterruptedException {
         String fields = Stream.concat(
                         Stream.of("alarm", "tag", "level", "value", "machine.source"),
-                        rules.stream().flatMap(rule -> Stream.concat(Stream.of(by(rule)), comparedTag(rule).stream())))
+                        rules.stream().flatMap(rule -> Stream.concat(Stream.of(thingField(rule)), comparedTag(rule).stream())))
                 .distinct()
                 .collect(Collectors.joining(","));
-        JsonNode found = calls.queryLog(
+        JsonNode response = calls.queryLog(
                 "alarms", Map.of("rules", String.join(",", rules), "fields", fields, "from", from, "to", to));
-        List<Event> events = found.path("events")
+        List<Event> events = response.path("events")
                 .valueStream()
-                .flatMap(one -> event(one, thing).stream())
+                .flatMap(logged -> toEvent(logged, thing).stream())
                 .toList();
         return new Part(
                 events,
-                found.path("reached").asLong(),
-                found.path("oldest").asLong(),
-                found.path("now").asLong());
+                response.path("reached").asLong(),
+                response.path("oldest").asLong(),
+                response.path("now").asLong());
     }
 
-    /** Converts a logged event. If {@code wanted} is not empty, returns empty for an event about another thing. */
-    private Optional<Event> event(JsonNode logged, String wanted) {
+    /** Converts a logged event. If {@code requestedThing} is not empty, returns empty for an event about another thing. */
+    private Optional<Event> toEvent(JsonNode logged, String requestedThing) {
         String rule = logged.path("rule").asString();
         JsonNode fields = logged.path("fields");
         JsonNode alarm = fields.path("alarm");
-        String thing = name(fields.path(by(rule)));
+        String thing = asName(fields.path(thingField(rule)));
         // Find the machine's connector (the microservice that reads the machine). The alarm or the reading may name it.
         // Otherwise it is the first part of a name such as "broker/press1".
-        String sender = sender(
+        String sender = selectSender(
                 rule,
                 alarm.path("source").asString(fields.path("machine.source").asString(thing.replaceFirst("/.*", ""))));
         // A request may name the machine as "broker/press1" or just "press1". An alarm without a thing is always kept.
-        if (!wanted.isEmpty() && !thing.isEmpty() && !wanted.equals(thing) && !wanted.equals(MachineId.unit(thing))) {
+        if (!requestedThing.isEmpty() && !thing.isEmpty() && !requestedThing.equals(thing) && !requestedThing.equals(MachineId.unit(thing))) {
             return Optional.empty();
         }
-        long since = Instant.parse(alarm.path("since").asString()).toEpochMilli();
+        long raisedAt = Instant.parse(alarm.path("since").asString()).toEpochMilli();
         // The time of the reading if it comes from a machine's history, and otherwise 0.
-        long measured = logged.path("measured").asLong();
+        long measuredAt = logged.path("measured").asLong();
         // The key distinguishes the alarms of one rule. With a limits file, a rule has one alarm per thing, tag and
         // level. With the setting `by`, it has one alarm per thing. Otherwise it has a single alarm, whose key is
         // empty.
-        String by = hasLimitsFile(rule)
-                ? Stream.of(thing, name(fields.path("tag")), name(fields.path("level")))
-                        .filter(one -> !one.isEmpty())
+        String alarmKey = hasLimitsFile(rule)
+                ? Stream.of(thing, asName(fields.path("tag")), asName(fields.path("level")))
+                        .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(", "))
                 : setting(rule, "by").isEmpty() ? "" : thing;
         JsonNode value = fields.path(comparedTag(rule).orElse("value"));
         return Optional.of(new Event(
                 logged.path("id").asString(),
                 rule,
-                by,
-                since,
+                alarmKey,
+                raisedAt,
                 logged.path("at").asLong(),
-                name(alarm.path("state")),
+                asName(alarm.path("state")),
                 alarm.path("text").asString(""),
-                name(alarm.path("user")),
+                asName(alarm.path("user")),
                 alarm.path("reason").asString(""),
-                evidence(rule, sender, fields, measured > 0 ? measured : since, value)
+                evidence(rule, sender, fields, measuredAt > 0 ? measuredAt : raisedAt, value)
                         .orElse(null)));
     }
 
     /** Returns the trend that shows the cause of an alarm with these fields, if the caller may see it. */
-    Optional<Evidence> evidence(String rule, String sender, JsonNode fields, long raised, @Nullable JsonNode value) {
+    Optional<Evidence> evidence(String rule, String sender, JsonNode fields, long measuredAt, @Nullable JsonNode value) {
         String number = value != null && value.isNumber() ? value.toString() : "";
-        return (hasLimitsFile(rule) ? Optional.of(name(fields.path("tag"))) : comparedTag(rule))
-                .filter(field -> !sender.isEmpty() && !field.isEmpty() && grants.test(sender, field))
-                .map(field -> new Evidence(sender, field, by(rule), name(fields.path(by(rule))), raised, number));
+        return (hasLimitsFile(rule) ? Optional.of(asName(fields.path("tag"))) : comparedTag(rule))
+                .filter(field -> !sender.isEmpty() && !field.isEmpty() && mayRead.test(sender, field))
+                .map(field -> new Evidence(sender, field, thingField(rule), asName(fields.path(thingField(rule))), measuredAt, number));
     }
 
     /**
      * Returns the microservice that sends readings to the rule. If several do, only the machine's connector and the
      * microservices that it sends to match. Returns an empty string unless exactly one matches.
      */
-    private String sender(String rule, String connector) {
-        List<String> all = senders(rule);
-        List<String> matching = all.stream()
-                .filter(one ->
-                        all.size() == 1 || one.equals(connector) || senders(one).contains(connector))
+    private String selectSender(String rule, String connector) {
+        List<String> candidates = sendersTo(rule);
+        List<String> matching = candidates.stream()
+                .filter(candidate ->
+                        candidates.size() == 1 || candidate.equals(connector) || sendersTo(candidate).contains(connector))
                 .toList();
         return matching.size() == 1 ? matching.getFirst() : "";
     }
 
-    private List<String> senders(String name) {
+    private List<String> sendersTo(String receiver) {
         return file.microservices().values().stream()
-                .filter(one -> one.nextService().values().stream()
+                .filter(service -> service.nextService().values().stream()
                         .flatMap(List::stream)
-                        .anyMatch(next -> next.name().equals(name)))
+                        .anyMatch(next -> next.name().equals(receiver)))
                 .map(Microservice::name)
                 .toList();
     }
 
     /** Returns the field that identifies a rule's things, which defaults to the machine's name. */
-    String by(String rule) {
+    String thingField(String rule) {
         return setting(rule, "by").isEmpty() ? Limits.MACHINE : setting(rule, "by");
     }
 
@@ -168,10 +168,10 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     }
 
     private String setting(String rule, String key) {
-        return file.microservice(rule).map(one -> one.setting(key)).orElse("");
+        return file.microservice(rule).map(service -> service.setting(key)).orElse("");
     }
 
-    private static String name(JsonNode value) {
+    private static String asName(JsonNode value) {
         return Thing.of(value).map(Thing::name).orElse("");
     }
 }

@@ -18,18 +18,18 @@ import java.util.regex.Pattern;
  * {@code write} setting. This setting maps each field to an address in the machine, and the address may include a type
  * and limits. Otherwise the input sends a number, unless services.yml marks it as a text input.
  *
- * @param text whether the input sends a string
+ * @param isText whether the input sends a string
  * @param min the lower limit as written in the address; empty, like {@code max}, if there are no limits
  */
-record InputRange(boolean text, String min, String max) {
+record InputRange(boolean isText, String min, String max) {
 
-    private static final String NUMBER = "-?[0-9]{1,40}(?:\\.[0-9]{1,40})?";
+    private static final String NUMBER_REGEX = "-?[0-9]{1,40}(?:\\.[0-9]{1,40})?";
     /** Matches the limits at the end of an address, such as {@code 0..100}. */
-    private static final Pattern LIMITS = Pattern.compile("\\s(" + NUMBER + ")\\s*\\.\\.\\s*(" + NUMBER + ")\\s*$");
+    private static final Pattern TRAILING_LIMITS = Pattern.compile("\\s(" + NUMBER_REGEX + ")\\s*\\.\\.\\s*(" + NUMBER_REGEX + ")\\s*$");
 
     static InputRange of(Optional<Microservice> service, ShowItem.Input input) {
-        String address = address(service, input.field().path()).orElse("");
-        Matcher limits = LIMITS.matcher(address);
+        String address = writeAddress(service, input.field().path()).orElse("");
+        Matcher limits = TRAILING_LIMITS.matcher(address);
         return limits.find()
                 ? new InputRange(false, limits.group(1), limits.group(2))
                 : new InputRange(
@@ -37,7 +37,7 @@ record InputRange(boolean text, String min, String max) {
     }
 
     /** Returns a field's address from a machine's {@code write} setting. */
-    static Optional<String> address(Optional<Microservice> service, String field) {
+    static Optional<String> writeAddress(Optional<Microservice> service, String field) {
         return service.flatMap(Microservice::readyMade)
                 .map(ReadyMade::settings)
                 .map(settings -> settings.get("write") instanceof Map<?, ?> write ? write.get(field) : null)
@@ -49,14 +49,14 @@ record InputRange(boolean text, String min, String max) {
      *
      * @throws ProblemException if a number is invalid or outside the limits
      */
-    Object value(String typed) {
-        if (text) {
-            return typed;
+    Object parse(String typedValue) {
+        if (isText) {
+            return typedValue;
         }
-        if (!typed.matches(NUMBER)) {
+        if (!typedValue.matches(NUMBER_REGEX)) {
             throw ProblemException.badRequest("the value must be a number, with a point before its decimals");
         }
-        BigDecimal number = new BigDecimal(typed);
+        BigDecimal number = new BigDecimal(typedValue);
         if (!min.isEmpty()
                 && (number.compareTo(new BigDecimal(min)) < 0 || number.compareTo(new BigDecimal(max)) > 0)) {
             throw ProblemException.badRequest("the value must be " + min + " to " + max);

@@ -5,7 +5,7 @@ import io.aion.avis.signin.ProblemResponses;
 import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.followed.ThingField;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
-import io.aion.avis.userpages.sending.SentKanban;
+import io.aion.avis.userpages.sending.SentPageKanban;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.ProblemException;
@@ -40,30 +40,30 @@ public final class PageShow {
      */
     private final String revision;
 
-    private String json = "";
-    private long cachedAt = System.nanoTime() - CACHE_TIME.toNanos();
+    private String cachedJson = "";
+    private long cachedAtNanos = System.nanoTime() - CACHE_TIME.toNanos();
 
-    public PageShow(UserPage page, Path data, PipelineAccess pipeline, Clock clock) {
+    public PageShow(UserPage page, Path dataDir, PipelineAccess pipeline, Clock clock) {
         this.page = page;
         this.pipeline = pipeline;
         this.clock = clock;
-        controls = new ShowControls(page, data, pipeline, clock);
+        controls = new ShowControls(page, dataDir, pipeline, clock);
         alarms = new ShowAlarms(page, pipeline);
         revision = Integer.toHexString(page.show().toString().hashCode());
     }
 
     /** Returns the screen's state as JSON. Times refer to AION's clock. */
-    public synchronized String current() {
+    public synchronized String currentJson() {
         // Start the background polling of alarms, or keep it running.
-        pipeline.plant().use();
-        if (page.repeats().isEmpty() || System.nanoTime() - cachedAt >= CACHE_TIME.toNanos()) {
-            json = new ShowJson(pipeline, controls, alarms, clock.millis())
+        pipeline.plant().keepAlive();
+        if (page.repeats().isEmpty() || System.nanoTime() - cachedAtNanos >= CACHE_TIME.toNanos()) {
+            cachedJson = new ShowJson(pipeline, controls, alarms, clock.millis())
                     .render(page)
                     .put("revision", revision)
                     .toString();
-            cachedAt = System.nanoTime();
+            cachedAtNanos = System.nanoTime();
         }
-        return json;
+        return cachedJson;
     }
 
     public ShowAlarms alarms() {
@@ -76,16 +76,16 @@ public final class PageShow {
     }
 
     /** Operates a control. The body is {@code {revision, value}}, plus {@code {thing, item}} within tiles or rows. */
-    public SentKanban send(String index, JsonNode body, String user) throws InterruptedException {
-        ShowItem item = entry(index, body);
+    public SentPageKanban operateControl(String index, JsonNode body, String user) throws InterruptedException {
+        ShowItem item = requireEntry(index, body);
         if (item instanceof ShowItem.Picture picture) {
             return controls.send(picture, body.path("value").asString(""), user);
         }
         ShowControls.Control control = item instanceof ShowItem.Repeat repeat
                 ? new ShowControls.Control(
-                        itemAt(ShowJson.items(repeat.show()), body.path("item").asString("")),
+                        itemAt(ShowJson.withoutTags(repeat.show()), body.path("item").asString("")),
                         Map.of(repeat.by(), requireThing(things(repeat), body)))
-                : ShowControls.Control.single(item);
+                : ShowControls.Control.standalone(item);
         return controls.send(control, body.path("value").asString(""), user);
     }
 
@@ -94,7 +94,7 @@ public final class PageShow {
      * query starts. The body is {@code {revision, fields, csv}}.
      */
     public String lookUp(String index, JsonNode body, String user) throws InterruptedException {
-        if (!(entry(index, body) instanceof ShowItem.Lookup lookup)) {
+        if (!(requireEntry(index, body) instanceof ShowItem.Lookup lookup)) {
             throw ProblemException.badRequest("entry " + index + " of 'show' is not a lookup");
         }
         return controls.lookUp(lookup, body.path("fields"), body.path("csv").asBoolean(false), user);
@@ -102,7 +102,7 @@ public final class PageShow {
 
     /** Removes a tile or row. The body is {@code {revision, thing}}. */
     public void forget(String index, JsonNode body, String user) throws InterruptedException {
-        if (!(entry(index, body) instanceof ShowItem.Repeat repeat)) {
+        if (!(requireEntry(index, body) instanceof ShowItem.Repeat repeat)) {
             throw ProblemException.badRequest("entry " + index + " of 'show' has no tiles and no rows");
         }
         ShownThings things = things(repeat);
@@ -115,10 +115,10 @@ public final class PageShow {
      * @param by the field of the enclosing tiles or rows; empty, like {@code thing}, for a standalone curve
      */
     public Curve history(ShowItem.FieldPath path, String by, String thing, String span) {
-        ThingField repeated = new ThingField(path, by);
+        ThingField thingField = new ThingField(path, by);
         if (page.repeats().stream()
-                .anyMatch(repeat -> ThingField.curvesOf(repeat).contains(repeated))) {
-            return pipeline.series().curve(repeated.curve(thing), span);
+                .anyMatch(repeat -> ThingField.curvesOf(repeat).contains(thingField))) {
+            return pipeline.series().curve(thingField.curveKey(thing), span);
         }
         if (!by.isEmpty() || !page.curves().contains(path)) {
             throw ProblemResponses.of(
@@ -129,12 +129,12 @@ public final class PageShow {
     }
 
     /** Returns the entry at an index. Rejects the request if the browser has another revision of {@code show}. */
-    private ShowItem entry(String index, JsonNode body) {
+    private ShowItem requireEntry(String index, JsonNode body) {
         if (!body.path("revision").asString("").equals(revision)) {
             throw ProblemException.badRequest(
                     "'show' of the page has changed since this browser got it; nothing was sent");
         }
-        return itemAt(ShowJson.indexed(page), index);
+        return itemAt(ShowJson.inIndexOrder(page), index);
     }
 
     private ShownThings things(ShowItem.Repeat repeat) {

@@ -31,10 +31,10 @@ public final class ShowAlarms {
      * The maximum number of listed alarms, which is more than fit on a screen. Alarms with a tile or row and alarms
      * without one are counted separately. A rule that raises an alarm per machine may have thousands.
      */
-    private static final int MAX_LISTED = 50;
+    private static final int MAX_LISTED_ALARMS = 50;
 
     /** Acknowledgements run in parallel, because each waits for RabbitMQ's disk and an alarm flood has hundreds. */
-    private static final int PARALLEL_ACKS = 8;
+    private static final int MAX_PARALLEL_ACKS = 8;
 
     private final PipelineAccess pipeline;
     private final List<String> rules;
@@ -53,18 +53,18 @@ public final class ShowAlarms {
      * @return the acknowledged ids
      */
     public List<String> acknowledge(JsonNode ids, String user) {
-        Set<String> requested = ids.valueStream().map(id -> id.asString("")).collect(Collectors.toSet());
-        List<PlantAlarm> unseen = requireAlarms()
-                .filter(alarm -> alarm.seen() == null && requested.contains(alarm.id()))
+        Set<String> requestedIds = ids.valueStream().map(id -> id.asString("")).collect(Collectors.toSet());
+        List<PlantAlarm> unacknowledged = requireAlarms()
+                .filter(alarm -> alarm.seen() == null && requestedIds.contains(alarm.id()))
                 .toList();
-        return unseen.stream()
-                .gather(Gatherers.mapConcurrent(PARALLEL_ACKS, alarm -> acknowledgeOne(alarm, user)))
+        return unacknowledged.stream()
+                .gather(Gatherers.mapConcurrent(MAX_PARALLEL_ACKS, alarm -> acknowledgeOne(alarm, user)))
                 .toList();
     }
 
     private String acknowledgeOne(PlantAlarm alarm, String user) {
         try {
-            pipeline.calls().alarmAction("seen", alarm.actionBody(user));
+            pipeline.calls().sendAlarmAction("seen", alarm.actionBody(user));
         } catch (ErrorResponseException e) {
             // NOT_FOUND means that the alarm has ended meanwhile.
             if (e.getStatusCode() != HttpStatus.NOT_FOUND) {
@@ -86,10 +86,10 @@ public final class ShowAlarms {
                 .actionBody(user);
         String minutes = body.path("minutes").asString("");
         if (minutes.equals("0")) {
-            pipeline.calls().alarmAction("unshelve", request);
+            pipeline.calls().sendAlarmAction("unshelve", request);
         } else {
             pipeline.calls()
-                    .alarmAction(
+                    .sendAlarmAction(
                             "shelve",
                             request.put("duration", minutes + "m")
                                     .put("reason", body.path("reason").asString("")));
@@ -102,7 +102,7 @@ public final class ShowAlarms {
                 ? Optional.of(List.of())
                 : pipeline.plant()
                         .alarms()
-                        .map(all -> all.stream()
+                        .map(allAlarms -> allAlarms.stream()
                                 .filter(alarm -> rules.contains(alarm.service()))
                                 .toList());
     }
@@ -111,27 +111,27 @@ public final class ShowAlarms {
      * Adds the alarms, the health alerts ("troubles") and the coverage (which limits each rule can currently check) to
      * a dashboard's JSON.
      *
-     * @param things for each alarm that belongs to a tile or row, that tile's or row's name
+     * @param thingNames for each alarm that belongs to a tile or row, that tile's or row's name
      */
-    void write(ObjectNode show, List<PlantAlarm> alarms, Map<PlantAlarm, String> things) {
+    void addToJson(ObjectNode show, List<PlantAlarm> alarms, Map<PlantAlarm, String> thingNames) {
         ArrayNode raised = show.putArray("alarms");
         ArrayNode inactive = show.putArray("inactive");
-        int onTiles = 0;
-        int others = 0;
+        int countWithThing = 0;
+        int countWithoutThing = 0;
         for (PlantAlarm alarm : alarms) {
-            String thing = things.get(alarm);
+            String thing = thingNames.get(alarm);
             ArrayNode list = alarm.isRaised() ? raised : inactive;
-            if (thing != null && onTiles++ < MAX_LISTED) {
-                list.add(json(alarm).put("thing", thing));
-            } else if (thing == null && others++ < MAX_LISTED) {
-                list.add(json(alarm));
+            if (thing != null && countWithThing++ < MAX_LISTED_ALARMS) {
+                list.add(toJson(alarm).put("thing", thing));
+            } else if (thing == null && countWithoutThing++ < MAX_LISTED_ALARMS) {
+                list.add(toJson(alarm));
             }
         }
         show.put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
-                .put("unlisted", Math.max(0, others - MAX_LISTED));
+                .put("unlisted", Math.max(0, countWithoutThing - MAX_LISTED_ALARMS));
         // Send only each alert's short text. Its detailed reason may quote the output of microservices.
         ArrayNode troubles = show.putArray("troubles");
-        pipeline.plant().troubles().forEach(one -> troubles.add(one.text()));
+        pipeline.plant().troubles().forEach(trouble -> troubles.add(trouble.text()));
         pipeline.plant().coverage().stream()
                 .filter(rule -> rules.contains(rule.path("service").asString()))
                 .map(JsonNode::deepCopy)
@@ -139,8 +139,8 @@ public final class ShowAlarms {
         // Replace the reason for a silent machine. That reason comes from the machine's connector, and may reveal the
         // machine's address.
         show.path("coverage").findParents("cause").stream()
-                .filter(one -> one.path("cause").asString().equals("silent"))
-                .forEach(one -> ((ObjectNode) one).put("reason", "its readings have stopped"));
+                .filter(node -> node.path("cause").asString().equals("silent"))
+                .forEach(node -> ((ObjectNode) node).put("reason", "its readings have stopped"));
         // A rule is "blind" while it can't evaluate its readings.
         ArrayNode blind = show.putArray("blind");
         for (String rule : rules) {
@@ -150,7 +150,7 @@ public final class ShowAlarms {
         }
     }
 
-    ObjectNode json(PlantAlarm alarm) {
+    ObjectNode toJson(PlantAlarm alarm) {
         ObjectNode json = JsonMapper.shared()
                 .createObjectNode()
                 .put("id", alarm.id())

@@ -2,10 +2,10 @@ package io.aion.avis.userpages.show;
 
 import io.aion.avis.userpages.followed.PictureKanban;
 import io.aion.avis.userpages.followed.Thing;
-import io.aion.avis.userpages.pipeline.AskedFlow;
+import io.aion.avis.userpages.pipeline.ReplyTracker;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.sending.PageMetadata;
-import io.aion.avis.userpages.sending.SentKanban;
+import io.aion.avis.userpages.sending.SentPageKanban;
 import io.aion.kanban.Kanban;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
@@ -35,15 +35,15 @@ final class ShowControls {
      */
     private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(45);
 
-    private static final Duration FIRST_POLL = Duration.ofSeconds(1);
+    private static final Duration INITIAL_POLL_DELAY = Duration.ofSeconds(1);
     /** Bounds the stored outcomes, because tiles and rows with controls come and go. */
-    private static final int MAX_WRITES = 1_000;
+    private static final int MAX_STORED_WRITES = 1_000;
 
     private final UserPage page;
-    private final Path data;
+    private final Path dataDir;
     private final PipelineAccess pipeline;
     private final Clock clock;
-    private final Map<Control, Write> writes = new ConcurrentHashMap<>();
+    private final Map<Control, Write> lastWrites = new ConcurrentHashMap<>();
 
     /**
      * The last use of a control.
@@ -55,33 +55,33 @@ final class ShowControls {
     record Write(String flow, String state, long at, String reason) {}
 
     /**
-     * Identifies a control. Within a tile or row, {@code thing} maps the identifying field to its value; otherwise it
+     * Identifies a control. Within a tile or row, {@code thingByField} maps the identifying field to its value; otherwise it
      * is empty.
      */
-    record Control(ShowItem item, Map<String, Thing> thing) {
-        static Control single(ShowItem item) {
+    record Control(ShowItem item, Map<String, Thing> thingByField) {
+        static Control standalone(ShowItem item) {
             return new Control(item, Map.of());
         }
     }
 
-    ShowControls(UserPage page, Path data, PipelineAccess pipeline, Clock clock) {
+    ShowControls(UserPage page, Path dataDir, PipelineAccess pipeline, Clock clock) {
         this.page = page;
-        this.data = data;
+        this.dataDir = dataDir;
         this.pipeline = pipeline;
         this.clock = clock;
     }
 
     Optional<Write> lastWrite(Control control) {
-        return Optional.ofNullable(writes.get(control));
+        return Optional.ofNullable(lastWrites.get(control));
     }
 
     /** Sends a control's kanban, and waits for RabbitMQ's confirm. */
-    SentKanban send(Control control, String typed, String user) throws InterruptedException {
+    SentPageKanban send(Control control, String typedValue, String user) throws InterruptedException {
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         String service = switch (control.item()) {
             case ShowItem.Input input -> {
-                var target = pipeline.feed().file().microservice(input.field().service());
-                put(metadata, input.field(), InputRange.of(target, input).value(typed));
+                var target = pipeline.feed().servicesFile().microservice(input.field().service());
+                putField(metadata, input.field(), InputRange.of(target, input).parse(typedValue));
                 yield input.field().service();
             }
             case ShowItem.Button button -> {
@@ -96,48 +96,48 @@ final class ShowControls {
                     ShowItem.Picture _ ->
                 throw ProblemException.badRequest("this entry of 'show' is not an input or a button");
         };
-        control.thing()
-                .forEach((by, thing) -> put(
+        control.thingByField()
+                .forEach((by, thing) -> putField(
                         metadata,
                         new ShowItem.FieldPath(service, by),
                         JsonMapper.shared().readTree(thing.json())));
-        String subject = service + " " + SentKanban.values(metadata);
+        String subject = service + " " + SentPageKanban.formatForAudit(metadata);
         PageMetadata.addSender(metadata, page, user);
-        return new SentKanban(write(control, service, PageMetadata.kanban(metadata)), subject);
+        return new SentPageKanban(sendAndTrack(control, service, PageMetadata.toKanban(metadata)), subject);
     }
 
     /**
      * Operates a picture's button. The browser passes the id of the displayed kanban, because a newer one may have
      * arrived.
      */
-    SentKanban send(ShowItem.Picture picture, String id, String user) throws InterruptedException {
+    SentPageKanban send(ShowItem.Picture picture, String kanbanId, String user) throws InterruptedException {
         ShowItem.Button button =
                 picture.button().orElseThrow(() -> ProblemException.badRequest("this picture has no button"));
         PictureKanban shown = pipeline.followed().recent(picture.service()).stream()
                 .map(PictureKanban::new)
-                .filter(one -> one.id().equals(id))
+                .filter(candidate -> candidate.id().equals(kanbanId))
                 .findFirst()
                 .orElseThrow(() ->
                         ProblemException.notFound("AION no longer has the kanban of this picture; nothing was sent"));
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         button.metadata().forEach(metadata::putPOJO);
-        String subject = button.service() + " " + SentKanban.values(metadata) + ", picture of kanban " + id;
+        String subject = button.service() + " " + SentPageKanban.formatForAudit(metadata) + ", picture of kanban " + kanbanId;
         PageMetadata.addSender(metadata.set("shown", shown.metadata()), page, user);
-        Kanban kanban = PageMetadata.kanban(metadata).withFiles("", shown.files(data));
-        return new SentKanban(write(Control.single(picture), button.service(), kanban), subject);
+        Kanban kanban = PageMetadata.toKanban(metadata).withFiles("", shown.files(dataDir));
+        return new SentPageKanban(sendAndTrack(Control.standalone(picture), button.service(), kanban), subject);
     }
 
     /** Sends a lookup request, and returns its flow id. Only a browser that knows this id receives the reply. */
-    String lookUp(ShowItem.Lookup lookup, JsonNode typed, boolean csv, String user) throws InterruptedException {
+    String lookUp(ShowItem.Lookup lookup, JsonNode typedFields, boolean asCsv, String user) throws InterruptedException {
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         lookup.fields()
                 .keySet()
-                .forEach(field -> metadata.put(field, typed.path(field).asString("")));
-        PageMetadata.addSender(metadata, page, user).put("lookup", csv ? "csv" : "table");
-        String flow = deliver(lookup.service(), PageMetadata.kanban(metadata));
+                .forEach(field -> metadata.put(field, typedFields.path(field).asString("")));
+        PageMetadata.addSender(metadata, page, user).put("lookup", asCsv ? "csv" : "table");
+        String flowId = deliver(lookup.service(), PageMetadata.toKanban(metadata));
         // The request went to instance 1. The empty name accepts a reply from any microservice.
-        pipeline.feed().expect(page, new AskedFlow(flow, lookup.service(), 1, ""));
-        return flow;
+        pipeline.feed().trackReply(page, new ReplyTracker(flowId, lookup.service(), 1, ""));
+        return flowId;
     }
 
     /**
@@ -145,32 +145,32 @@ final class ShowControls {
      * or if the log, which shows the outcome, can't be read.
      */
     private String deliver(String service, Kanban kanban) throws InterruptedException {
-        pipeline.plant().outageReason(service, pipeline.feed().file()).ifPresent(reason -> {
+        pipeline.plant().outageReason(service, pipeline.feed().servicesFile()).ifPresent(reason -> {
             throw ProblemException.unavailable(service + " is away, so nothing was sent: " + reason);
         });
-        if (!pipeline.feed().awaitReading()) {
+        if (!pipeline.feed().awaitUpToDate()) {
             throw ProblemException.unavailable("RabbitMQ does not answer; nothing was sent");
         }
         return pipeline.calls().send(service, 1, kanban);
     }
 
     /** Sends a control's kanban, starts tracking its outcome in the background, and returns its flow id. */
-    private String write(Control control, String service, Kanban kanban) throws InterruptedException {
-        String flow = deliver(service, kanban);
-        pipeline.feed().expect(page, AskedFlow.firstStep(flow, service));
-        if (writes.size() >= MAX_WRITES) {
-            writes.values().remove(Collections.min(writes.values(), Comparator.comparingLong(Write::at)));
+    private String sendAndTrack(Control control, String service, Kanban kanban) throws InterruptedException {
+        String flowId = deliver(service, kanban);
+        pipeline.feed().trackReply(page, ReplyTracker.forFirstStep(flowId, service));
+        if (lastWrites.size() >= MAX_STORED_WRITES) {
+            lastWrites.values().remove(Collections.min(lastWrites.values(), Comparator.comparingLong(Write::at)));
         }
-        writes.put(control, new Write(flow, "sent", clock.millis(), ""));
-        Thread.ofVirtual().name("page write " + page.name()).start(() -> awaitOutcome(control, flow));
-        return flow;
+        lastWrites.put(control, new Write(flowId, "sent", clock.millis(), ""));
+        Thread.ofVirtual().name("page write " + page.name()).start(() -> awaitOutcome(control, flowId));
+        return flowId;
     }
 
     /** Sets a field in the metadata. A dotted path creates nested objects. */
-    private void put(ObjectNode metadata, ShowItem.FieldPath field, Object value) {
-        var service = pipeline.feed().file().microservice(field.service());
+    private void putField(ObjectNode metadata, ShowItem.FieldPath field, Object value) {
+        var service = pipeline.feed().servicesFile().microservice(field.service());
         // A machine's tag name is a single key, even if it contains dots.
-        String[] keys = InputRange.address(service, field.path()).isPresent()
+        String[] keys = InputRange.writeAddress(service, field.path()).isPresent()
                 ? new String[] {field.path()}
                 : field.path().split("\\.", -1);
         ObjectNode parent = metadata;
@@ -184,28 +184,28 @@ final class ShowControls {
      * Waits for a write's outcome. The kanban log shows only success, so this method also polls the dead-letter queue
      * for a failure. Polling is expensive, so the delay between polls doubles each time.
      */
-    private void awaitOutcome(Control control, String flow) {
-        long start = System.nanoTime();
-        long nextPoll = FIRST_POLL.toNanos();
+    private void awaitOutcome(Control control, String flowId) {
+        long startNanos = System.nanoTime();
+        long nextPollNanos = INITIAL_POLL_DELAY.toNanos();
         pipeline.feed().trackWaiter(true);
         try {
             // Stop when a newer use of the control has replaced this write. With a signal count of -1, the first wait
             // returns at once.
-            for (long seen = -1;
+            for (long signalCount = -1;
                     lastWrite(control)
-                            .filter(write -> write.flow().equals(flow))
+                            .filter(write -> write.flow().equals(flowId))
                             .isPresent(); ) {
-                seen = pipeline.changes().await(seen, FIRST_POLL);
-                long waited = System.nanoTime() - start;
-                if (pipeline.feed().answer(page, flow).isPresent()) {
-                    setOutcome(control, flow, "written", "");
+                signalCount = pipeline.changes().await(signalCount, INITIAL_POLL_DELAY);
+                long elapsedNanos = System.nanoTime() - startNanos;
+                if (pipeline.feed().flowResult(page, flowId).isPresent()) {
+                    setOutcome(control, flowId, "written", "");
                     return;
                 }
-                if (waited >= nextPoll) {
-                    nextPoll = Math.min(2 * nextPoll, OUTCOME_TIMEOUT.toNanos());
-                    Optional<String> reason = rejection(flow);
-                    if (reason.isPresent() || waited >= OUTCOME_TIMEOUT.toNanos()) {
-                        setOutcome(control, flow, reason.isPresent() ? "refused" : "unknown", reason.orElse(""));
+                if (elapsedNanos >= nextPollNanos) {
+                    nextPollNanos = Math.min(2 * nextPollNanos, OUTCOME_TIMEOUT.toNanos());
+                    Optional<String> reason = deadLetterReason(flowId);
+                    if (reason.isPresent() || elapsedNanos >= OUTCOME_TIMEOUT.toNanos()) {
+                        setOutcome(control, flowId, reason.isPresent() ? "refused" : "unknown", reason.orElse(""));
                         return;
                     }
                 }
@@ -217,21 +217,21 @@ final class ShowControls {
         }
     }
 
-    private Optional<String> rejection(String flow) throws InterruptedException {
+    private Optional<String> deadLetterReason(String flowId) throws InterruptedException {
         try {
             return pipeline.calls()
-                    .deadLetters(flow)
+                    .deadLetters(flowId)
                     .valueStream()
                     .findFirst()
-                    .map(one -> one.path("reason").asString(""));
+                    .map(deadLetter -> deadLetter.path("reason").asString(""));
         } catch (ErrorResponseException e) {
             return Optional.empty();
         }
     }
 
-    private void setOutcome(Control control, String flow, String state, String reason) {
-        writes.computeIfPresent(
-                control, (_, last) -> last.flow().equals(flow) ? new Write(flow, state, clock.millis(), reason) : last);
+    private void setOutcome(Control control, String flowId, String state, String reason) {
+        lastWrites.computeIfPresent(
+                control, (_, current) -> current.flow().equals(flowId) ? new Write(flowId, state, clock.millis(), reason) : current);
         pipeline.changes().raise();
     }
 }

@@ -31,26 +31,26 @@ final class ShowJson {
     private final ShowControls controls;
     private final ShowAlarms alarms;
     /** The page's alarms, or an empty optional if they are unknown. */
-    private final Optional<List<PlantAlarm>> current;
+    private final Optional<List<PlantAlarm>> currentAlarms;
 
     private final long now;
     /** The name of the thing that each alarm belongs to. It is filled while the things are serialized. */
-    private final Map<PlantAlarm, String> alarmsOfThings = new HashMap<>();
+    private final Map<PlantAlarm, String> thingNamesByAlarm = new HashMap<>();
 
     ShowJson(PipelineAccess pipeline, ShowControls controls, ShowAlarms alarms, long now) {
         this.pipeline = pipeline;
         this.controls = controls;
         this.alarms = alarms;
         this.now = now;
-        current = alarms.current();
+        currentAlarms = alarms.current();
     }
 
     ObjectNode render(UserPage page) {
         ObjectNode show = JsonMapper.shared().createObjectNode().put("title", page.title());
-        pipeline.feed().file().timeZone().ifPresent(zone -> show.put("timeZone", zone.getId()));
+        pipeline.feed().servicesFile().timeZone().ifPresent(zone -> show.put("timeZone", zone.getId()));
         ArrayNode items = show.putArray("items");
         ArrayNode panels = show.putArray("panels");
-        for (ShowItem item : indexed(page)) {
+        for (ShowItem item : inIndexOrder(page)) {
             int index = items.size() + panels.size();
             ObjectNode json = isPanel(item) ? panels.addObject().put("index", index) : items.addObject();
             describe(json, item);
@@ -59,12 +59,12 @@ final class ShowJson {
                         .value(reading.field())
                         .ifPresent(value -> putLatest(json, reading, value, value.isStale(now)));
             } else {
-                putLastWrite(json, ShowControls.Control.single(item));
+                putLastWrite(json, ShowControls.Control.standalone(item));
             }
         }
         ShowItem.ofType(ShowItem.Tags.class, page.show())
                 .forEach(tags -> describe(show.withArray("tags").addObject(), tags));
-        current.ifPresent(all -> alarms.write(show, all, alarmsOfThings));
+        currentAlarms.ifPresent(pageAlarms -> alarms.addToJson(show, pageAlarms, thingNamesByAlarm));
         return show;
     }
 
@@ -72,8 +72,8 @@ final class ShowJson {
      * Returns the entries in the order of the indexes that browsers use. Lookups and pictures ("panels") come last.
      * Panels have a separate JSON list, because users' existing scripts do not expect them in the list {@code items}.
      */
-    static List<ShowItem> indexed(UserPage page) {
-        return items(page.show()).stream()
+    static List<ShowItem> inIndexOrder(UserPage page) {
+        return withoutTags(page.show()).stream()
                 .sorted(Comparator.comparing(ShowJson::isPanel))
                 .toList();
     }
@@ -82,7 +82,7 @@ final class ShowJson {
      * Omits the {@code tags} entries, which list all fields of a machine. They have a separate JSON list, because
      * users' existing scripts do not expect them among the other entries.
      */
-    static List<ShowItem> items(List<ShowItem> show) {
+    static List<ShowItem> withoutTags(List<ShowItem> show) {
         return show.stream().filter(item -> !(item instanceof ShowItem.Tags)).toList();
     }
 
@@ -106,8 +106,8 @@ final class ShowJson {
             case ShowItem.Input input -> {
                 String service = input.field().service();
                 putField(json.put("kind", "input"), input.field(), input.label(), input.unit());
-                InputRange range = InputRange.of(pipeline.feed().file().microservice(service), input);
-                json.put("text", range.text())
+                InputRange range = InputRange.of(pipeline.feed().servicesFile().microservice(service), input);
+                json.put("text", range.isText())
                         .put("min", range.min())
                         .put("max", range.max())
                         .put("away", isDown(service));
@@ -133,25 +133,25 @@ final class ShowJson {
         json.put("kind", "picture").put("label", picture.label());
         picture.button().ifPresent(button -> describe(json.putObject("button"), button));
         pipeline.followed()
-                .newest(picture.service())
+                .latestKanban(picture.service())
                 .ifPresent(newest -> json.set("shown", new PictureKanban(newest.kanban()).toJson(picture.caption())));
     }
 
     private void putRepeat(ObjectNode json, ShowItem.Repeat repeat) {
-        ShownThings things = new ShownThings(repeat, pipeline, current.orElse(List.of()));
+        ShownThings things = new ShownThings(repeat, pipeline, currentAlarms.orElse(List.of()));
         json.put("kind", repeat.kind())
                 .put("field", repeat.by())
                 .put("label", repeat.label())
                 .put("full", things.isFull());
         ArrayNode items = json.putArray("items");
-        items(repeat.show()).forEach(item -> describe(items.addObject(), item));
-        ArrayNode all = json.putArray("things");
-        things.all().forEach(thing -> putThing(all.addObject(), repeat, things, thing));
+        withoutTags(repeat.show()).forEach(item -> describe(items.addObject(), item));
+        ArrayNode thingList = json.putArray("things");
+        things.all().forEach(thing -> putThing(thingList.addObject(), repeat, things, thing));
     }
 
     private void putThing(ObjectNode json, ShowItem.Repeat repeat, ShownThings things, Thing thing) {
         ArrayNode states = json.put("name", thing.name()).putArray("states");
-        for (ShowItem item : items(repeat.show())) {
+        for (ShowItem item : withoutTags(repeat.show())) {
             ObjectNode state = states.addObject();
             if (item instanceof ShowItem.Reading reading) {
                 things.value(thing, reading.field())
@@ -163,26 +163,26 @@ final class ShowJson {
         for (ShowItem.Tags tags : ShowItem.ofType(ShowItem.Tags.class, repeat.show())) {
             // Every kanban about a thing contains the thing's name. The name field's time is therefore the time of the
             // thing's last kanban.
-            things.value(thing, ThingField.name(tags.service(), repeat.by()).field())
-                    .ifPresent(last -> json.withArray("tags")
+            things.value(thing, ThingField.nameField(tags.service(), repeat.by()).field())
+                    .ifPresent(nameValue -> json.withArray("tags")
                             .addObject()
                             .put("service", tags.service())
                             .putObject("latest")
-                            .put("at", last.at())
-                            .put("old", last.isOverdue(now) || isDown(tags.service())));
+                            .put("at", nameValue.at())
+                            .put("old", nameValue.isOverdue(now) || isDown(tags.service())));
         }
         ArrayNode alarmList = json.putArray("alarms");
         for (PlantAlarm alarm : things.alarms(thing)) {
-            alarmList.add(alarms.json(alarm));
-            alarmsOfThings.put(alarm, thing.name());
+            alarmList.add(alarms.toJson(alarm));
+            thingNamesByAlarm.put(alarm, thing.name());
         }
     }
 
-    private void putLatest(ObjectNode json, ShowItem.Reading reading, FieldValue value, boolean stale) {
+    private void putLatest(ObjectNode json, ShowItem.Reading reading, FieldValue value, boolean isLate) {
         json.putObject("latest")
                 .put("json", value.json())
                 .put("at", value.at())
-                .put("old", stale || isDown(reading.field().service()));
+                .put("old", isLate || isDown(reading.field().service()));
     }
 
     private void putLastWrite(ObjectNode json, ShowControls.Control control) {
@@ -190,7 +190,7 @@ final class ShowJson {
     }
 
     private boolean isDown(String service) {
-        return pipeline.plant().outageReason(service, pipeline.feed().file()).isPresent();
+        return pipeline.plant().outageReason(service, pipeline.feed().servicesFile()).isPresent();
     }
 
     private static void putField(ObjectNode json, ShowItem.FieldPath field, String label, String unit) {

@@ -48,131 +48,131 @@ public final class ShowTrends {
     }
 
     /** Returns a {@code Trend} as clients/web defines it. Rejects a field that the page may not read. */
-    public JsonNode trend(String service, UnaryOperator<String> parameter) throws InterruptedException {
-        String field = parameter.apply("field");
-        Map<String, String> query = query(service, parameter);
-        JsonNode facts = facts(service, parameter);
-        List<JsonNode> limits = limits(facts).getOrDefault(Limit.fieldOf(field), List.of());
-        Stream.of("field", "from", "to", "exact", "step").forEach(name -> query.put(name, parameter.apply(name)));
+    public JsonNode trend(String service, UnaryOperator<String> requestParam) throws InterruptedException {
+        String field = requestParam.apply("field");
+        Map<String, String> query = authorizedQuery(service, requestParam);
+        JsonNode tagMetadata = fetchTagMetadata(service, requestParam);
+        List<JsonNode> limits = limitsByField(tagMetadata).getOrDefault(Limit.fieldOf(field), List.of());
+        Stream.of("field", "from", "to", "exact", "step").forEach(name -> query.put(name, requestParam.apply(name)));
         // `hold` is how long a source that sends only changes may be silent, in milliseconds.
-        query.put("hold", facts.path("hold").asString());
+        query.put("hold", tagMetadata.path("hold").asString());
         // The query parameter `rules` adds the alarm events of these rules to the trend. A caller that sets `step`
         // fetches the trend in parts, and gets the events from the alarm history instead.
-        if (parameter.apply("step").isEmpty()) {
+        if (requestParam.apply("step").isEmpty()) {
             query.put(
                     "rules",
                     limits.stream().map(limit -> limit.path("rule").asString()).collect(Collectors.joining(",")));
         }
         return pipeline.calls()
                 .queryLog("trend", query)
-                .put("unit", unit(service, field, facts))
+                .put("unit", unit(service, field, tagMetadata))
                 .putPOJO("limits", limits);
     }
 
     /** Returns a machine's tags, as {@code MachineTags} in clients/web defines them. */
-    public JsonNode tags(String service, UnaryOperator<String> parameter) throws InterruptedException {
-        Map<String, String> query = query(service, parameter);
+    public JsonNode tags(String service, UnaryOperator<String> requestParam) throws InterruptedException {
+        Map<String, String> query = authorizedQuery(service, requestParam);
         // The log is searched backwards, so start at the machine's last reading. Otherwise days of log would be scanned
         // for a machine that is silent.
         page.repeats().stream()
                 .flatMap(repeat -> ThingField.of(repeat).stream())
-                .filter(ThingField.name(service, parameter.apply("by"))::equals)
+                .filter(ThingField.nameField(service, requestParam.apply("by"))::equals)
                 .findAny()
-                .map(name -> pipeline.followed().values(name).get(parameter.apply("thing")))
-                .ifPresent(last -> query.put("to", Long.toString(last.value().at())));
-        ObjectNode found = pipeline.calls().queryLog("tags", query);
-        JsonNode facts = facts(service, parameter);
-        Map<String, List<JsonNode>> limits = limits(facts);
-        for (JsonNode tag : found.path("tags")) {
+                .map(nameField -> pipeline.followed().values(nameField).get(requestParam.apply("thing")))
+                .ifPresent(lastReading -> query.put("to", Long.toString(lastReading.value().at())));
+        ObjectNode response = pipeline.calls().queryLog("tags", query);
+        JsonNode tagMetadata = fetchTagMetadata(service, requestParam);
+        Map<String, List<JsonNode>> limits = limitsByField(tagMetadata);
+        for (JsonNode tag : response.path("tags")) {
             String field = tag.path("field").asString();
             ((ObjectNode) tag)
-                    .put("unit", unit(service, field, facts))
+                    .put("unit", unit(service, field, tagMetadata))
                     .putPOJO("limits", limits.getOrDefault(Limit.fieldOf(field), List.of()));
         }
-        return found;
+        return response;
     }
 
     /** Returns the past alarms of the page's rules, as {@code AlarmHistory} in clients/web defines them. */
-    public AlarmHistory.Part alarms(UnaryOperator<String> parameter) throws InterruptedException {
-        return history(this::grants)
-                .read(pipeline.calls(), parameter.apply("thing"), parameter.apply("from"), parameter.apply("to"));
+    public AlarmHistory.Part alarms(UnaryOperator<String> requestParam) throws InterruptedException {
+        return alarmHistory(this::mayReadTag)
+                .read(pipeline.calls(), requestParam.apply("thing"), requestParam.apply("from"), requestParam.apply("to"));
     }
 
     /** Adds the field that raised an alarm, and a link to its trend, if the page may show them. */
     void addCause(PlantAlarm alarm, ObjectNode json) {
-        long raised = Objects.requireNonNullElse(
+        long measuredAt = Objects.requireNonNullElse(
                 alarm.measured(), Instant.parse(alarm.since()).toEpochMilli());
-        history((service, field) -> grants(service, field)
+        alarmHistory((service, field) -> mayReadTag(service, field)
                         || readings(service, field).findAny().isPresent())
                 .evidence(
                         alarm.service(),
                         Objects.requireNonNullElse(alarm.sender(), ""),
                         alarm.by(),
-                        raised,
+                        measuredAt,
                         alarm.value())
-                .ifPresent(found -> {
-                    json.put("field", found.service() + "." + found.field()).put("value", found.value());
-                    if (grants(found.service(), found.field())) {
-                        json.putPOJO("trend", found);
+                .ifPresent(evidence -> {
+                    json.put("field", evidence.service() + "." + evidence.field()).put("value", evidence.value());
+                    if (mayReadTag(evidence.service(), evidence.field())) {
+                        json.putPOJO("trend", evidence);
                     }
                 });
     }
 
-    private AlarmHistory history(BiPredicate<String, String> grants) {
-        return new AlarmHistory(pipeline.feed().file(), rules, grants);
+    private AlarmHistory alarmHistory(BiPredicate<String, String> mayRead) {
+        return new AlarmHistory(pipeline.feed().servicesFile(), rules, mayRead);
     }
 
     private Stream<ShowItem.Reading> readings(String service, String field) {
         return ShowItem.ofType(ShowItem.Reading.class, entries).stream()
-                .filter(one -> one.field().equals(new ShowItem.FieldPath(service, field)));
+                .filter(reading -> reading.field().equals(new ShowItem.FieldPath(service, field)));
     }
 
     /**
      * Checks that the page may read the field, and builds the query. {@code by} must be a field that the page's rules,
      * tiles or rows use. Any other field would let a browser probe that field's values.
      */
-    private Map<String, String> query(String service, UnaryOperator<String> parameter) {
-        String by = parameter.apply("by");
-        boolean allowedBy = by.isEmpty()
+    private Map<String, String> authorizedQuery(String service, UnaryOperator<String> requestParam) {
+        String by = requestParam.apply("by");
+        boolean isByAllowed = by.isEmpty()
                 || Stream.concat(
-                                rules.stream().map(history(this::grants)::by),
+                                rules.stream().map(alarmHistory(this::mayReadTag)::thingField),
                                 page.repeats().stream().map(ShowItem.Repeat::by))
                         .anyMatch(by::equals);
-        if (!grants(service, parameter.apply("field")) || !allowedBy) {
+        if (!mayReadTag(service, requestParam.apply("field")) || !isByAllowed) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
                     "'show' of the page " + page.name() + " does not grant this; add {tags: " + service
                             + "} to it, or to its tiles or rows");
         }
-        return new HashMap<>(Map.of("service", service, "by", by, "thing", parameter.apply("thing")));
+        return new HashMap<>(Map.of("service", service, "by", by, "thing", requestParam.apply("thing")));
     }
 
     /** Fetches the limits and units of the requested machine's tags. */
-    private JsonNode facts(String service, UnaryOperator<String> parameter) throws InterruptedException {
-        String thing = parameter.apply("thing");
+    private JsonNode fetchTagMetadata(String service, UnaryOperator<String> requestParam) throws InterruptedException {
+        String thing = requestParam.apply("thing");
         // Build the machine's id. It is "ovens/left" for the unit "left" of the connector "ovens", and just "ovens" if
         // no machine is selected.
-        String machine = parameter.apply("by").equals("machine.unit") ? service + "/" + thing : thing;
-        return pipeline.calls().tagFacts(service, thing.isEmpty() ? service : machine);
+        String machine = requestParam.apply("by").equals("machine.unit") ? service + "/" + thing : thing;
+        return pipeline.calls().tagMetadata(service, thing.isEmpty() ? service : machine);
     }
 
     /** Returns the limits of this page's rules, by field. */
-    private Map<String, List<JsonNode>> limits(JsonNode facts) {
-        return facts.path("limits")
+    private Map<String, List<JsonNode>> limitsByField(JsonNode tagMetadata) {
+        return tagMetadata.path("limits")
                 .valueStream()
                 .filter(limit -> rules.contains(limit.path("rule").asString()))
                 .collect(Collectors.groupingBy(limit -> limit.path("field").asString()));
     }
 
-    private String unit(String service, String field, JsonNode facts) {
+    private String unit(String service, String field, JsonNode tagMetadata) {
         return readings(service, field)
-                .filter(one -> !one.unit().isEmpty())
+                .filter(reading -> !reading.unit().isEmpty())
                 .map(ShowItem.Reading::unit)
                 .findFirst()
-                .orElse(facts.path("units").path(Limit.fieldOf(field)).asString(""));
+                .orElse(tagMetadata.path("units").path(Limit.fieldOf(field)).asString(""));
     }
 
-    private boolean grants(String service, String field) {
+    private boolean mayReadTag(String service, String field) {
         return entries.contains(new ShowItem.Tags(service)) && TagValues.isTag(field);
     }
 }

@@ -31,46 +31,46 @@ public final class ShownThings {
 
     private final ShowItem.Repeat repeat;
     private final PipelineAccess pipeline;
-    private final Map<String, Thing> things = new TreeMap<>();
-    private final Map<ShowItem.FieldPath, Map<String, ThingValues.Entry>> values = new HashMap<>();
-    private final Map<String, List<PlantAlarm>> alarms = new HashMap<>();
+    private final Map<String, Thing> thingsByName = new TreeMap<>();
+    private final Map<ShowItem.FieldPath, Map<String, ThingValues.Entry>> valuesByField = new HashMap<>();
+    private final Map<String, List<PlantAlarm>> alarmsByThing = new HashMap<>();
 
     /**
      * Takes the snapshot.
      *
-     * @param all the current alarms, most urgent first; those of rules that the entry does not list are ignored
+     * @param allAlarms the current alarms, most urgent first; those of rules that the entry does not list are ignored
      */
-    public ShownThings(ShowItem.Repeat repeat, PipelineAccess pipeline, List<PlantAlarm> all) {
+    public ShownThings(ShowItem.Repeat repeat, PipelineAccess pipeline, List<PlantAlarm> allAlarms) {
         this.repeat = repeat;
         this.pipeline = pipeline;
         for (ThingField field : ThingField.of(repeat)) {
             Map<String, ThingValues.Entry> entries = pipeline.followed().values(field);
-            values.put(field.field(), entries);
+            valuesByField.put(field.field(), entries);
             entries.values().forEach(entry -> add(entry.thing()));
         }
         List<String> rules = ShowAlarms.rulesIn(repeat.show());
-        all.stream().filter(alarm -> rules.contains(alarm.service())).forEach(this::add);
+        allAlarms.stream().filter(alarm -> rules.contains(alarm.service())).forEach(this::add);
     }
 
     /** Returns the things, sorted by name. */
     public List<Thing> all() {
-        return List.copyOf(things.values());
+        return List.copyOf(thingsByName.values());
     }
 
     public Optional<Thing> find(String name) {
-        return Optional.ofNullable(things.get(name));
+        return Optional.ofNullable(thingsByName.get(name));
     }
 
     /** Returns a thing's latest value across all fields. */
-    public Optional<FieldValue> newest(Thing thing) {
-        return values.keySet().stream()
+    public Optional<FieldValue> latestValue(Thing thing) {
+        return valuesByField.keySet().stream()
                 .flatMap(field -> value(thing, field).stream())
                 .max(Comparator.comparingLong(FieldValue::at));
     }
 
     /** Returns the microservices that have sent a value for the thing. */
     public Stream<String> senders(Thing thing) {
-        return values.keySet().stream()
+        return valuesByField.keySet().stream()
                 .filter(field -> value(thing, field).isPresent())
                 .map(ShowItem.FieldPath::service);
     }
@@ -85,8 +85,8 @@ public final class ShownThings {
                 .put("value", thing.name())
                 .put("user", user);
         for (String rule : ShowAlarms.rulesIn(repeat.show())) {
-            if (isPerThing(rule)) {
-                pipeline.calls().alarmAction("forget", body.put("service", rule));
+            if (hasStatePerThing(rule)) {
+                pipeline.calls().sendAlarmAction("forget", body.put("service", rule));
             }
         }
         pipeline.followed().forget(repeat, thing.name());
@@ -95,9 +95,9 @@ public final class ShownThings {
     /**
      * Returns whether an alarm rule keeps separate state for each thing, as it does with {@code by} or a limits file.
      */
-    private boolean isPerThing(String rule) {
+    private boolean hasStatePerThing(String rule) {
         return pipeline.feed()
-                .file()
+                .servicesFile()
                 .microservice(rule)
                 .flatMap(Microservice::readyMade)
                 .filter(alarm ->
@@ -106,21 +106,21 @@ public final class ShownThings {
     }
 
     boolean isFull() {
-        return things.size() >= ThingValues.MAX_THINGS;
+        return thingsByName.size() >= ThingValues.MAX_THINGS;
     }
 
     Optional<FieldValue> value(Thing thing, ShowItem.FieldPath field) {
-        return Optional.ofNullable(values.getOrDefault(field, Map.of()).get(thing.name()))
+        return Optional.ofNullable(valuesByField.getOrDefault(field, Map.of()).get(thing.name()))
                 .map(ThingValues.Entry::value);
     }
 
     List<PlantAlarm> alarms(Thing thing) {
-        return alarms.getOrDefault(thing.name(), List.of());
+        return alarmsByThing.getOrDefault(thing.name(), List.of());
     }
 
     private void add(Thing thing) {
         if (!isFull()) {
-            things.putIfAbsent(thing.name(), thing);
+            thingsByName.putIfAbsent(thing.name(), thing);
         }
     }
 
@@ -130,24 +130,24 @@ public final class ShownThings {
      * alarm that is keyed by {@code mqtt.levels.fridge}.
      */
     private void add(PlantAlarm alarm) {
-        if (ownerOf(alarm.by(), things.keySet()).isEmpty()) {
+        if (thingNameOf(alarm.by(), thingsByName.keySet()).isEmpty()) {
             Thing.of(alarm.by().path(repeat.by())).ifPresent(this::add);
         }
-        ownerOf(alarm.by(), things.keySet())
+        thingNameOf(alarm.by(), thingsByName.keySet())
                 .ifPresent(name ->
-                        alarms.computeIfAbsent(name, _ -> new ArrayList<>()).add(alarm));
+                        alarmsByThing.computeIfAbsent(name, _ -> new ArrayList<>()).add(alarm));
     }
 
     /**
      * Returns the known thing that the first of an alarm's {@code by} values names. A rule may prefix a machine's name
      * with its connector, as in {@code broker/press1}. That name also matches the thing {@code press1}.
      */
-    static Optional<String> ownerOf(JsonNode by, Set<String> known) {
+    static Optional<String> thingNameOf(JsonNode by, Set<String> knownNames) {
         return by.valueStream()
                 .findFirst()
                 .flatMap(Thing::of)
                 .map(Thing::name)
-                .map(name -> by.has(Limits.MACHINE) && !known.contains(name) ? MachineId.unit(name) : name)
-                .filter(known::contains);
+                .map(name -> by.has(Limits.MACHINE) && !knownNames.contains(name) ? MachineId.unit(name) : name)
+                .filter(knownNames::contains);
     }
 }

@@ -15,8 +15,8 @@ class JsonRecordTest {
     private static long date(String fields) {
         String json = "{'log': 'x', " + fields + "}";
         return new JsonRecord(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8))
-                .read("", ARRIVAL)
-                .at();
+                .toReceivedRecord("", ARRIVAL)
+                .timestamp();
     }
 
     @Test

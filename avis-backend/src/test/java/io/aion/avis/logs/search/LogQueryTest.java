@@ -2,9 +2,9 @@ package io.aion.avis.logs.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class LogQueryTest {
 
     private static boolean finds(String wanted, String printed) {
-        return LogQuery.forLive(Map.of("text", List.of(wanted))).new Match()
-                .matches(new LogLine("reader", 1, Output.ANY, Level.NONE, 1, printed));
+        return LogQuery.forLive(Map.of("text", List.of(wanted))).new LineMatcher()
+                .matches(new LogLine("reader", 1, StandardStream.ANY, LineLevel.NONE, 1, printed));
     }
 
     @Test

@@ -2,10 +2,10 @@ package io.aion.avis.picks.entries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
-import io.aion.avis.logs.lines.Levels;
+import io.aion.avis.logs.lines.LineLevel;
+import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.StoredLine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 
 class EntryAssemblerTest {
 
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<LogicalEntry> entries = new ArrayList<>();
     private long place;
 
-    private StoredLine line(int number, Output output, String text) {
-        return new StoredLine(++place, 1, new LogLine("reader", number, output, Levels.of(text), 0, text));
+    private StoredLine line(int number, StandardStream output, String text) {
+        return new StoredLine(++place, 1, new LogLine("reader", number, output, LevelDetector.detect(text), 0, text));
     }
 
     private static List<String> trace(String name) throws IOException {
@@ -32,13 +32,13 @@ class EntryAssemblerTest {
 
     private List<String> said() {
         return entries.stream()
-                .map(entry -> LineMessage.of(entry.main().line().text()))
+                .map(entry -> LineMessage.of(entry.mainLine().line().text()))
                 .toList();
     }
 
     private void read(List<String> lines) {
         EntryAssembler folding = new EntryAssembler(entries::add);
-        lines.forEach(text -> folding.add(line(1, Output.ERR, text), ""));
+        lines.forEach(text -> folding.add(line(1, StandardStream.ERR, text), ""));
         folding.flush();
     }
 
@@ -69,7 +69,7 @@ class EntryAssemblerTest {
         String before173 = "thread 'main' panicked at 'no weight', src/main.rs:2:5";
         read(List.of(before173, trace("rust-panic").getLast()));
         assertThat(said()).containsExactly(before173);
-        assertThat(entries).allMatch(Entry::trace);
+        assertThat(entries).allMatch(LogicalEntry::isTrace);
     }
 
     @Test
@@ -87,12 +87,12 @@ class EntryAssemblerTest {
         entries.clear();
         read(lines);
         assertThat(said()).containsExactly("loading labels", decides, "bye");
-        Entry trace = entries.get(1);
-        assertThat(trace.trace()).isTrue();
-        assertThat(trace.level()).isEqualTo(Level.ERROR);
-        assertThat(trace.lines())
+        LogicalEntry trace = entries.get(1);
+        assertThat(trace.isTrace()).isTrue();
+        assertThat(trace.level()).isEqualTo(LineLevel.ERROR);
+        assertThat(trace.lineCount())
                 .isEqualTo((int) lines.stream().filter(text -> !text.isBlank()).count() - 2);
-        assertThat(trace.context()).hasSizeBetween(1, 5).contains(trace.main());
+        assertThat(trace.context()).hasSizeBetween(1, 5).contains(trace.mainLine());
     }
 
     /** Two instances and both outputs of each at once, line by line. */
@@ -104,13 +104,13 @@ class EntryAssemblerTest {
         for (int i = 0; i < 40; i++) {
             for (int from = 0; from < traces.size(); from++) {
                 if (i < traces.get(from).size()) {
-                    Output output = from % 2 == 0 ? Output.OUT : Output.ERR;
+                    StandardStream output = from % 2 == 0 ? StandardStream.OUT : StandardStream.ERR;
                     outputs.add(line(1 + from / 2, output, traces.get(from).get(i)), "", 0, 4);
                 }
             }
         }
         outputs.flush();
-        assertThat(entries).hasSize(4).allMatch(Entry::trace);
+        assertThat(entries).hasSize(4).allMatch(LogicalEntry::isTrace);
     }
 
     /** A file with both streams, as AION has it of a microservice. */
@@ -143,7 +143,7 @@ class EntryAssemblerTest {
                         "java.io.IOException: no camera",
                         "frame 7 read",
                         "frame 8 read");
-        assertThat(entries.stream().filter(Entry::isError)).hasSize(2).allMatch(Entry::trace);
+        assertThat(entries.stream().filter(LogicalEntry::isError)).hasSize(2).allMatch(LogicalEntry::isTrace);
 
         assertOneError("java-caused", "java.io.FileNotFoundException: labels.onnx (No such file or directory)");
         assertOneError("python-logged", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
@@ -171,18 +171,18 @@ class EntryAssemblerTest {
     @Test
     void anInterruptedTraceEndsSoon() {
         EntryAssembler folding = new EntryAssembler(entries::add);
-        folding.add(line(1, Output.ANY, "java.io.IOException: no camera"), "");
-        folding.add(line(1, Output.ANY, "\tat App.look(App.java:9)"), "");
-        folding.add(line(1, Output.ANY, "frame 1 read"), "");
-        assertThat(folding.firstPending()).isEqualTo(1);
+        folding.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
+        folding.add(line(1, StandardStream.ANY, "\tat App.look(App.java:9)"), "");
+        folding.add(line(1, StandardStream.ANY, "frame 1 read"), "");
+        assertThat(folding.firstPendingSequence()).isEqualTo(1);
         assertThat(entries).isEmpty();
-        LogLine late = new LogLine("reader", 1, Output.ANY, Level.NONE, 1_001, "frame 2 read");
+        LogLine late = new LogLine("reader", 1, StandardStream.ANY, LineLevel.NONE, 1_001, "frame 2 read");
         folding.add(new StoredLine(4, 1, late), "");
         assertThat(said()).containsExactly("java.io.IOException: no camera", "frame 1 read");
-        assertThat(folding.firstPending()).isEqualTo(4);
+        assertThat(folding.firstPendingSequence()).isEqualTo(4);
         for (int i = 0; i < 1_000; i++) {
-            folding.add(line(1, Output.ANY, "java.io.IOException: no camera"), "");
-            folding.add(line(1, Output.ANY, "frame read"), "");
+            folding.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
+            folding.add(line(1, StandardStream.ANY, "frame read"), "");
         }
         assertThat(entries).hasSizeGreaterThan(1_900);
     }
@@ -199,7 +199,7 @@ class EntryAssemblerTest {
                 "Error: closed again"));
         assertThat(said())
                 .containsExactly("no camera", "no labels", "reading:", "frame 2 is empty", "closed", "closed again");
-        assertThat(entries).noneMatch(Entry::trace);
+        assertThat(entries).noneMatch(LogicalEntry::isTrace);
         assertThat(entries.get(1).context()).hasSize(2);
     }
 
@@ -208,11 +208,11 @@ class EntryAssemblerTest {
         List<String> lines = trace("java-caused");
         EntryAssembler folding = new EntryAssembler(entries::add);
         for (int i = 0; i < lines.size(); i++) {
-            folding.add(line(1, Output.ERR, lines.get(i)), "");
+            folding.add(line(1, StandardStream.ERR, lines.get(i)), "");
             if (i == 5) {
-                assertThat(folding.firstPending()).isEqualTo(1);
-                folding.pause(false);
-                assertThat(folding.firstPending()).isZero();
+                assertThat(folding.firstPendingSequence()).isEqualTo(1);
+                folding.onPause(false);
+                assertThat(folding.firstPendingSequence()).isZero();
             }
         }
         folding.flush();
@@ -279,17 +279,17 @@ class EntryAssemblerTest {
                 .containsExactly(
                         "can't send: Error [ERR_STREAM_DESTROYED]: closed",
                         "can't ask: AggregateError [ECONNREFUSED]:");
-        assertThat(entries).allMatch(Entry::trace);
+        assertThat(entries).allMatch(LogicalEntry::isTrace);
     }
 
     /** The message was told before the trace came, so the trace is not about it. */
     @Test
     void aTraceLongAfterAMessageIsAnEntryOfItsOwn() throws IOException {
         EntryAssembler folding = new EntryAssembler(entries::add);
-        folding.add(line(1, Output.ERR, "WARNING:root:camera slow"), "");
-        folding.pause(false);
+        folding.add(line(1, StandardStream.ERR, "WARNING:root:camera slow"), "");
+        folding.onPause(false);
         List<String> lines = trace("python-logged");
-        lines.subList(1, lines.size()).forEach(text -> folding.add(line(1, Output.ERR, text), ""));
+        lines.subList(1, lines.size()).forEach(text -> folding.add(line(1, StandardStream.ERR, text), ""));
         folding.flush();
         assertThat(said())
                 .containsExactly(
@@ -300,10 +300,10 @@ class EntryAssemblerTest {
     @Test
     void aTraceWithoutItsEndIsWaitedForButNotForEver() throws IOException {
         EntryAssembler folding = new EntryAssembler(entries::add);
-        trace("python-logged").subList(0, 4).forEach(text -> folding.add(line(1, Output.ERR, text), ""));
-        folding.pause(false);
+        trace("python-logged").subList(0, 4).forEach(text -> folding.add(line(1, StandardStream.ERR, text), ""));
+        folding.onPause(false);
         assertThat(entries).isEmpty();
-        folding.pause(true);
+        folding.onPause(true);
         assertThat(said()).containsExactly("root:the labels can't be read");
     }
 

@@ -34,13 +34,13 @@ class CountHistoryTest {
                 times.add(more, at);
                 sum += more;
             }
-            times = new CountHistory(times.packed(), times.last());
-            assertThat(times.packed()).hasSizeLessThan(800);
+            times = new CountHistory(times.encode(), times.lastEventTime());
+            assertThat(times.encode()).hasSizeLessThan(800);
             assertThat(Arrays.stream(times.histogram(NOW - 31 * DAY, NOW + 1, 60))
                             .sum())
                     .isEqualTo(sum);
             times.add(1, NOW + 40 * DAY);
-            assertThat(times.packed()).hasSize(2);
+            assertThat(times.encode()).hasSize(2);
         });
     }
 
@@ -62,11 +62,11 @@ class CountHistoryTest {
                 pace = pace.increment(NOW + window * 5 * MINUTE);
             }
         }
-        assertThat(pace.factor(1)).isZero();
+        assertThat(pace.burstFactor(1)).isZero();
         for (int i = 0; i < 60; i++) {
             pace = pace.increment(NOW + 40 * MINUTE);
         }
-        assertThat(pace.factor(30)).isEqualTo(6);
-        assertThat(pace.factor(100)).isZero();
+        assertThat(pace.burstFactor(30)).isEqualTo(6);
+        assertThat(pace.burstFactor(100)).isZero();
     }
 }

@@ -2,9 +2,9 @@ package io.aion.avis.picks.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.services.Fault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,14 +18,14 @@ class PickRulesFileTest {
 
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
-    private static PickRulesFile.Parsed parse(String text) {
+    private static PickRulesFile.ParseResult parse(String text) {
         return PickRulesFile.parse(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static boolean fits(String rule, Level level, String text) {
-        PickRulesFile.Parsed parsed = parse("rules:\n  - {name: a, " + rule + "}");
+    private static boolean fits(String rule, LineLevel level, String text) {
+        PickRulesFile.ParseResult parsed = parse("rules:\n  - {name: a, " + rule + "}");
         assertThat(parsed.faults()).isEmpty();
-        return parsed.rules().orElseThrow().getFirst().matches(new LogLine("reader", 1, Output.ANY, level, 0, text));
+        return parsed.rules().orElseThrow().getFirst().matches(new LogLine("reader", 1, StandardStream.ANY, level, 0, text));
     }
 
     @Test
@@ -40,21 +40,21 @@ class PickRulesFileTest {
 
     @Test
     void conditionsHoldTogether() {
-        assertThat(fits("pattern: 'no label (for|in) [0-9]+ s'", Level.NONE, "no label for 5 s"))
+        assertThat(fits("pattern: 'no label (for|in) [0-9]+ s'", LineLevel.NONE, "no label for 5 s"))
                 .isTrue();
-        assertThat(fits("pattern: '(?i)NO LABEL', level: warning", Level.INFO, "no label"))
+        assertThat(fits("pattern: '(?i)NO LABEL', level: warning", LineLevel.INFO, "no label"))
                 .isFalse();
-        assertThat(fits("field: {status: 5.., path: /api.*}", Level.NONE, "{\"status\": 503, \"path\": \"/api/x\"}"))
+        assertThat(fits("field: {status: 5.., path: /api.*}", LineLevel.NONE, "{\"status\": 503, \"path\": \"/api/x\"}"))
                 .isTrue();
-        assertThat(fits("field: {status: 5..}", Level.NONE, "path=/a status=5030"))
+        assertThat(fits("field: {status: 5..}", LineLevel.NONE, "path=/a status=5030"))
                 .isFalse();
-        assertThat(fits("field: {status: 5..}", Level.NONE, "path=/a status=503"))
+        assertThat(fits("field: {status: 5..}", LineLevel.NONE, "path=/a status=503"))
                 .isTrue();
     }
 
     @Test
     void namesEveryFaultWithItsLineAndCure() {
-        PickRulesFile.Parsed parsed = parse("""
+        PickRulesFile.ParseResult parsed = parse("""
             rules:
               - pattern: a
               - name: b
@@ -101,7 +101,7 @@ class PickRulesFileTest {
     @Test
     void aPatternThatOthersChokeOnNeedsNoTime() {
         long begun = System.nanoTime();
-        assertThat(fits("pattern: '(a*)*b'", Level.NONE, "a".repeat(30_000))).isFalse();
+        assertThat(fits("pattern: '(a*)*b'", LineLevel.NONE, "a".repeat(30_000))).isFalse();
         assertThat(System.nanoTime() - begun).isLessThan(5_000_000_000L);
     }
 

@@ -2,9 +2,9 @@ package io.aion.avis.picks.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class RuleTimeBudgetTest {
 
-    private static final LogLine LINE = new LogLine("camera", 1, Output.ANY, Level.NONE, 0, "a crack");
+    private static final LogLine LINE = new LogLine("camera", 1, StandardStream.ANY, LineLevel.NONE, 0, "a crack");
 
     private long nanos;
 
@@ -20,13 +20,13 @@ class RuleTimeBudgetTest {
     private long picked(int lines, Duration each) {
         // It is asked at the beginning, and then before and after each line.
         RuleTimeBudget budget = new RuleTimeBudget(() -> nanos += each.toNanos() / 2);
-        PickRulesFile.Parsed rules = PickRulesFile.parse(
+        PickRulesFile.ParseResult rules = PickRulesFile.parse(
                 "rules: [{name: crack, pattern: crack, reason: The glass is broken}]".getBytes(StandardCharsets.UTF_8));
-        RuleWatch watch = new RuleWatch(rules.rules().orElseThrow(), "camera", budget, 0);
+        PickRuleEvaluator watch = new PickRuleEvaluator(rules.rules().orElseThrow(), "camera", budget, 0);
         long picked = IntStream.range(0, lines)
                 .filter(line -> watch.evaluate(LINE, line, line) != null)
                 .count();
-        assertThat(budget.skipped()).isEqualTo(lines - picked);
+        assertThat(budget.skippedLines()).isEqualTo(lines - picked);
         return picked;
     }
 

@@ -3,9 +3,9 @@ package io.aion.avis.picks.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.aion.avis.logs.lines.Levels;
+import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.StoredLine;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -151,7 +151,7 @@ class PickReasonsTest extends PicksFixture {
     void anErrorThatComesAfterItsEndCountsOnce() {
         say("reader", "loading labels.onnx");
         StoredLine error = new StoredLine(
-                ++place, 1, new LogLine("reader", 1, Output.ANY, Levels.of("ERROR no labels"), now, "ERROR no labels"));
+                ++place, 1, new LogLine("reader", 1, StandardStream.ANY, LevelDetector.detect("ERROR no labels"), now, "ERROR no labels"));
         picks.recordCrash("reader", 1, 1, now, List.of(error), moment());
         picks.add(error, moment());
         assertThat(all())
@@ -207,7 +207,7 @@ class PickReasonsTest extends PicksFixture {
             say("reader", "ERROR no camera");
         }
         pass(1_000);
-        assertThat(picks.changes().erase(line -> line.at() < end)).isTrue();
+        assertThat(picks.changes().erase(line -> line.timestamp() < end)).isTrue();
         assertThat(all()).extracting(PickView::text).containsExactly("no camera");
     }
 
@@ -274,7 +274,7 @@ class PickReasonsTest extends PicksFixture {
         picks = none();
         stored.forEach(one -> picks.restore(one, moment()));
         said.forEach(line -> picks.add(line, moment()));
-        picks.caughtUp();
+        picks.markCaughtUp();
         said.forEach(line -> picks.add(line, moment()));
         assertThat(all())
                 .extracting(view -> view.count() + " " + view.text())

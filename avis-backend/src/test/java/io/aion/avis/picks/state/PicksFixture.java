@@ -1,8 +1,8 @@
 package io.aion.avis.picks.state;
 
-import io.aion.avis.logs.lines.Levels;
+import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.Output;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.avis.picks.rules.PickRulesFile;
 import io.aion.avis.picks.rules.RuleTimeBudget;
@@ -40,7 +40,7 @@ abstract class PicksFixture {
     }
 
     void say(String service, String text) {
-        StoredLine line = new StoredLine(++place, 1, new LogLine(service, 1, Output.ANY, Levels.of(text), now, text));
+        StoredLine line = new StoredLine(++place, 1, new LogLine(service, 1, StandardStream.ANY, LevelDetector.detect(text), now, text));
         said.add(line);
         picks.add(line, moment());
     }
@@ -79,7 +79,7 @@ abstract class PicksFixture {
 
     List<Picks.PendingNotification> due() {
         pass(1_000);
-        return picks.due(new PickView.Period(now - 24 * HOUR, now + 1, now));
+        return picks.pendingNotifications(new PickView.Period(now - 24 * HOUR, now + 1, now));
     }
 
     void restart(String rules) {

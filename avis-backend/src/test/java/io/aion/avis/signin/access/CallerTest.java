@@ -11,17 +11,17 @@ class CallerTest {
 
     @Test
     void aBrowserOnTheMachineOrBehindATunnelIsHere() {
-        assertThat(caller(HERE, true, List.of("host", "accept", "origin")).elsewhere())
+        assertThat(caller(HERE, true, List.of("host", "accept", "origin")).remote())
                 .isFalse();
-        assertThat(caller("0:0:0:0:0:0:0:1", true, List.of("host")).elsewhere()).isFalse();
+        assertThat(caller("0:0:0:0:0:0:0:1", true, List.of("host")).remote()).isFalse();
     }
 
     @Test
     void everyTraceOfAnotherMachineCounts() {
-        assertThat(caller("192.0.2.7", true, List.of("host")).elsewhere()).isTrue();
-        assertThat(caller(HERE, false, List.of("host")).elsewhere()).isTrue();
+        assertThat(caller("192.0.2.7", true, List.of("host")).remote()).isTrue();
+        assertThat(caller(HERE, false, List.of("host")).remote()).isTrue();
         for (String header : List.of("forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip", "via")) {
-            assertThat(caller(HERE, true, List.of("host", header)).elsewhere())
+            assertThat(caller(HERE, true, List.of("host", header)).remote())
                     .as(header)
                     .isTrue();
         }

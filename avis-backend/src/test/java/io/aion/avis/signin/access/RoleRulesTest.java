@@ -16,25 +16,25 @@ class RoleRulesTest {
 
     @Test
     void aGroupOfKeycloakComesAsItsPath() {
-        assertThat(GROUPS.role(in("/maintenance"))).contains(Role.OPERATOR);
-        assertThat(GROUPS.role(in("/works/press"))).contains(Role.VIEWER);
-        assertThat(GROUPS.role(in("/guests/maintenance", "/maintenance/former", "press")))
+        assertThat(GROUPS.roleFor(in("/maintenance"))).contains(Role.OPERATOR);
+        assertThat(GROUPS.roleFor(in("/works/press"))).contains(Role.VIEWER);
+        assertThat(GROUPS.roleFor(in("/guests/maintenance", "/maintenance/former", "press")))
                 .isEmpty();
     }
 
     @Test
     void aClaimWithDotsIsANameOrAPath() {
         RoleRules roles = new RoleRules("realm_access.roles", List.of("maintenance"), List.of());
-        assertThat(roles.role(Map.of("realm_access", Map.of("roles", List.of("maintenance")))))
+        assertThat(roles.roleFor(Map.of("realm_access", Map.of("roles", List.of("maintenance")))))
                 .contains(Role.OPERATOR);
-        assertThat(roles.role(Map.of("realm_access.roles", "maintenance"))).contains(Role.OPERATOR);
-        assertThat(roles.role(Map.of("realm_access", "maintenance"))).isEmpty();
+        assertThat(roles.roleFor(Map.of("realm_access.roles", "maintenance"))).contains(Role.OPERATOR);
+        assertThat(roles.roleFor(Map.of("realm_access", "maintenance"))).isEmpty();
     }
 
     @Test
     void aRefusalNamesWhatCame() {
-        assertThat(GROUPS.refusal(in("/guests\n", "/canteen"))).contains("[/guests, /canteen]", "[maintenance]");
-        assertThat(GROUPS.refusal(Map.of("sub", "4711", "roles", "x")))
+        assertThat(GROUPS.refusalReason(in("/guests\n", "/canteen"))).contains("[/guests, /canteen]", "[maintenance]");
+        assertThat(GROUPS.refusalReason(Map.of("sub", "4711", "roles", "x")))
                 .contains("no value of the claim groups", "[roles, sub]")
                 .doesNotContain("4711");
     }

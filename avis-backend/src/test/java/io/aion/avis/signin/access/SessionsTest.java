@@ -30,7 +30,7 @@ class SessionsTest {
     private final AtomicInteger secret = new AtomicInteger();
     private Instant now = Instant.EPOCH;
     private final Sessions sessions = new Sessions(
-            new Sessions.Limits(3, Duration.ofHours(8)),
+            new Sessions.SessionLimits(3, Duration.ofHours(8)),
             () -> now,
             () -> "secret " + secret.incrementAndGet(),
             NO_STORE);
@@ -40,11 +40,11 @@ class SessionsTest {
         Sessions.OpenedSession opened = sessions.open(ANNA);
         for (int i = 0; i < 5; i++) {
             now = now.plus(Duration.ofHours(7));
-            assertThat(sessions.use(opened.id())).contains(opened.session());
+            assertThat(sessions.findAndTouch(opened.id())).contains(opened.session());
         }
         now = now.plus(Duration.ofHours(8));
-        assertThat(sessions.use(opened.id())).isEmpty();
-        assertThat(opened.session().ended()).isTrue();
+        assertThat(sessions.findAndTouch(opened.id())).isEmpty();
+        assertThat(opened.session().hasEnded()).isTrue();
     }
 
     @Test
@@ -54,9 +54,9 @@ class SessionsTest {
         now = now.plusSeconds(1);
         Sessions.OpenedSession second = sessions.open(ANNA);
         sessions.open(ANNA);
-        assertThat(sessions.use(otto.id())).isPresent();
-        assertThat(sessions.use(first.id())).isEmpty();
-        assertThat(sessions.use(second.id())).isPresent();
+        assertThat(sessions.findAndTouch(otto.id())).isPresent();
+        assertThat(sessions.findAndTouch(first.id())).isEmpty();
+        assertThat(sessions.findAndTouch(second.id())).isPresent();
     }
 
     @Test
@@ -65,8 +65,8 @@ class SessionsTest {
         Sessions.OpenedSession otto = sessions.open(OTTO);
         Sessions.OpenedSession provided = sessions.open(new SignedInPerson("anna", Role.VIEWER, Source.PROVIDER));
         sessions.endSessionsOf("anna");
-        assertThat(sessions.use(anna.id())).isEmpty();
-        assertThat(sessions.use(otto.id())).isPresent();
-        assertThat(sessions.use(provided.id())).isPresent();
+        assertThat(sessions.findAndTouch(anna.id())).isEmpty();
+        assertThat(sessions.findAndTouch(otto.id())).isPresent();
+        assertThat(sessions.findAndTouch(provided.id())).isPresent();
     }
 }

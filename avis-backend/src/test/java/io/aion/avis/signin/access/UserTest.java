@@ -12,13 +12,13 @@ class UserTest {
     void whatIsWrittenIsRead() {
         User anna = new User("anna@site-1", Role.VIEWER, "{bcrypt}$2a$10$abc");
         User tanaka = new User("田中", Role.OPERATOR, "{bcrypt}$2a$10$def");
-        assertThat(User.read(anna.line() + tanaka.line())).containsExactly(anna, tanaka);
-        assertThat(User.read("")).isEmpty();
+        assertThat(User.parse(anna.toLine() + tanaka.toLine())).containsExactly(anna, tanaka);
+        assertThat(User.parse("")).isEmpty();
     }
 
     @Test
     void aDamagedFileIsNamedByItsLineOnly() {
-        assertThatThrownBy(() -> User.read("anna:viewer:{bcrypt}x\notto:boss:{bcrypt}secret\n"))
+        assertThatThrownBy(() -> User.parse("anna:viewer:{bcrypt}x\notto:boss:{bcrypt}secret\n"))
                 .hasMessageContaining("line 2")
                 .hasMessageNotContaining("secret");
     }

@@ -75,7 +75,7 @@ class FollowedKanbanTest {
             assertThat(item.gap()).isTrue();
         });
         assertThat(followed.since(awake, DOOR).kanban()).isEmpty();
-        assertThat(followed.since(awake, DOOR).missed()).isEmpty();
+        assertThat(followed.since(awake, DOOR).servicesWithGap()).isEmpty();
     }
 
     @Test
@@ -83,9 +83,9 @@ class FollowedKanbanTest {
         finish("door", "{'open':false}");
         long before = followed.position();
         followed.markGap();
-        assertThat(followed.newest("door")).isEmpty();
-        assertThat(followed.since(before, DOOR).missed()).isEqualTo(DOOR);
-        assertThat(followed.since(followed.position(), DOOR).missed()).isEmpty();
+        assertThat(followed.latestKanban("door")).isEmpty();
+        assertThat(followed.since(before, DOOR).servicesWithGap()).isEqualTo(DOOR);
+        assertThat(followed.since(followed.position(), DOOR).servicesWithGap()).isEmpty();
     }
 
     @Test
@@ -135,7 +135,7 @@ class FollowedKanbanTest {
         assertThat(followed.values(BAR_BY_TOOL))
                 .containsOnlyKeys("7")
                 .allSatisfy((_, entry) -> assertThat(entry.value().at()).isEqualTo(clock.millis()));
-        for (FieldPath curve : Set.of(BAR, BAR_BY_TOOL.curve("7"))) {
+        for (FieldPath curve : Set.of(BAR, BAR_BY_TOOL.curveKey("7"))) {
             assertThat(series.curve(curve, "3600000").points())
                     .hasSize(21)
                     .allMatch(point -> point.mean() == 2.5 && !point.gap());
@@ -167,7 +167,7 @@ class FollowedKanbanTest {
                 .extractingByKey("7")
                 .extracting(entry -> entry.value().json())
                 .isEqualTo("3");
-        assertThat(series.curve(BAR_BY_TOOL.curve("7"), "3600000").points())
+        assertThat(series.curve(BAR_BY_TOOL.curveKey("7"), "3600000").points())
                 .extracting(Curve.Point::mean)
                 .containsExactly(2.0);
         followed.erase(kanban -> kanban.json().contains("007"));
@@ -196,7 +196,7 @@ class FollowedKanbanTest {
 
     private String link() {
         return JsonMapper.shared()
-                .readTree(followed.newest("door").orElseThrow().kanban().json())
+                .readTree(followed.latestKanban("door").orElseThrow().kanban().json())
                 .at("/files/0/url")
                 .asString();
     }

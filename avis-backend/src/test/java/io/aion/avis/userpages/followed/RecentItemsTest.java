@@ -2,7 +2,7 @@ package io.aion.avis.userpages.followed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.userpages.followed.RecentItems.Since;
+import io.aion.avis.userpages.followed.RecentItems.Slice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,10 +12,10 @@ class RecentItemsTest {
     void aSlowReaderFindsAGapAndTheNewestItems() {
         RecentItems<String> recent = new RecentItems<>(3, 5, String::length, 100);
         List.of("a", "b", "c", "d").forEach(recent::add);
-        assertThat(recent.since(102)).isEqualTo(new Since<>(List.of("c", "d"), 104, false));
-        assertThat(recent.since(100)).isEqualTo(new Since<>(List.of("b", "c", "d"), 104, true));
+        assertThat(recent.since(102)).isEqualTo(new Slice<>(List.of("c", "d"), 104, false));
+        assertThat(recent.since(100)).isEqualTo(new Slice<>(List.of("b", "c", "d"), 104, true));
         recent.add("long");
-        assertThat(recent.since(103)).isEqualTo(new Since<>(List.of("d", "long"), 105, false));
+        assertThat(recent.since(103)).isEqualTo(new Slice<>(List.of("d", "long"), 105, false));
         assertThat(recent.since(102).gap()).isTrue();
         assertThat(recent.since(999).gap()).as("a position of another run").isTrue();
         recent.markGap();

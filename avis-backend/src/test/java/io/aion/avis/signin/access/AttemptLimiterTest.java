@@ -1,0 +1,68 @@
+package io.aion.avis.signin.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class AttemptLimiterTest {
+
+    private Instant now = Instant.EPOCH;
+    private final AttemptLimiter attempts = new AttemptLimiter(new AttemptLimiter.AttemptLimits(2, Duration.ofMinutes(15), 8), () -> now);
+
+    @Test
+    void anAddressWaitsAfterTooManyWrongPasswords() {
+        assertThat(attempts.tryBegin("a", "anna")).isTrue();
+        assertThat(attempts.tryBegin("a", "otto")).isTrue();
+        assertThat(attempts.tryBegin("a", "emil")).isFalse();
+        assertThat(attempts.tryBegin("b", "anna")).isTrue();
+        now = now.plus(Duration.ofMinutes(15));
+        assertThat(attempts.tryBegin("a", "emil")).isTrue();
+    }
+
+    @Test
+    void oneAddressAloneLocksNobodyOut() {
+        for (String address : new String[] {"a", "a", "a", "b", "b", "b"}) {
+            attempts.tryBegin(address, "anna");
+        }
+        assertThat(attempts.tryBegin("c", "anna")).isTrue();
+        assertThat(attempts.tryBegin("c", "anna")).isTrue();
+        assertThat(attempts.tryBegin("d", "anna")).as("three addresses do").isFalse();
+    }
+
+    @Test
+    void whereNoAddressIsKnownOnlyTheUserWaits() {
+        for (int i = 0; i < 6; i++) {
+            assertThat(attempts.tryBegin("", "anna")).isTrue();
+        }
+        assertThat(attempts.tryBegin("", "anna")).isFalse();
+        assertThat(attempts.tryBegin("", "otto")).isTrue();
+    }
+
+    @Test
+    void aRightPasswordDoesNotCountAndForgivesNothing() {
+        for (int i = 0; i < 10; i++) {
+            assertThat(attempts.tryBegin("a", "anna")).isTrue();
+            attempts.recordSuccess("a", "anna");
+        }
+        attempts.tryBegin("a", "otto");
+        attempts.tryBegin("a", "anna");
+        attempts.recordSuccess("a", "anna");
+        attempts.tryBegin("a", "otto");
+        assertThat(attempts.tryBegin("a", "anna")).isFalse();
+    }
+
+    /** Names that somebody makes up must not fill the memory. */
+    @Test
+    void onlySoManyAreRemembered() {
+        attempts.tryBegin("a", "anna");
+        attempts.tryBegin("a", "anna");
+        for (int i = 0; i < 3; i++) {
+            attempts.tryBegin("other " + i, "made up " + i);
+        }
+        assertThat(attempts.tryBegin("a", "anna")).isFalse();
+        attempts.tryBegin("one more", "made up");
+        assertThat(attempts.tryBegin("a", "anna")).isTrue();
+    }
+}
