@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /** A sender and a receiver that use AION's Java client. */
-final class AionPair implements Pair {
+final class AionPair implements ClientPair {
 
     private final MicroserviceClient sender;
     private final MicroserviceClient receiver;
@@ -27,14 +27,14 @@ final class AionPair implements Pair {
     }
 
     /** Connects two services of the applied services.yml. */
-    static AionPair between(BrokerAddress broker, String from, String to, int inFlight) {
-        return new AionPair(client(broker, from, inFlight, Duration.ZERO), client(broker, to, inFlight, Duration.ZERO));
+    static AionPair between(BrokerAddress broker, String from, String to, int maxInFlight) {
+        return new AionPair(connect(broker, from, maxInFlight, Duration.ZERO), connect(broker, to, maxInFlight, Duration.ZERO));
     }
 
     /** Connects two services that have a {@code cycle}, the period within which each kanban must be handled. */
-    static AionPair inCycle(BrokerAddress broker, String from, String to, Duration cycle) {
-        int inFlight = SenderSettings.DEFAULT.inFlight();
-        return new AionPair(client(broker, from, inFlight, cycle), client(broker, to, inFlight, cycle));
+    static AionPair withCycle(BrokerAddress broker, String from, String to, Duration cycle) {
+        int maxInFlight = SenderSettings.DEFAULT.inFlight();
+        return new AionPair(connect(broker, from, maxInFlight, cycle), connect(broker, to, maxInFlight, cycle));
     }
 
     /**
@@ -43,22 +43,22 @@ final class AionPair implements Pair {
      * @param doneExchange the exchange on which the receiver reports the kanban that it has handled
      */
     static AionPair viaExchange(
-            BrokerAddress broker, String exchange, String queue, String doneExchange, int inFlight) {
+            BrokerAddress broker, String exchange, String queue, String doneExchange, int maxInFlight) {
         return new AionPair(
                 MicroserviceClient.connect(
                         environment(broker, "from", exchange, "none", Duration.ZERO),
-                        SenderSettings.DEFAULT.withInFlight(inFlight),
+                        SenderSettings.DEFAULT.withInFlight(maxInFlight),
                         Clock.systemUTC()),
                 MicroserviceClient.connect(
                         environment(broker, "to", doneExchange, queue, Duration.ZERO),
-                        SenderSettings.DEFAULT.withInFlight(inFlight),
+                        SenderSettings.DEFAULT.withInFlight(maxInFlight),
                         Clock.systemUTC()));
     }
 
-    static MicroserviceClient client(BrokerAddress broker, String service, int inFlight, Duration cycle) {
+    static MicroserviceClient connect(BrokerAddress broker, String service, int maxInFlight, Duration cycle) {
         return MicroserviceClient.connect(
                 environment(broker, service, Names.after(service), Names.beforeQueue(service, 1), cycle),
-                SenderSettings.DEFAULT.withInFlight(inFlight),
+                SenderSettings.DEFAULT.withInFlight(maxInFlight),
                 Clock.systemUTC());
     }
 

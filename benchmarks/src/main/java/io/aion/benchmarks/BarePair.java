@@ -15,65 +15,65 @@ import java.util.function.LongConsumer;
  * The baseline against which AION is measured. It publishes, confirms, consumes and acknowledges with only RabbitMQ's
  * Java client, using an exchange, a queue with a single active consumer and optionally a log stream.
  */
-final class BarePair implements Pair {
+final class BarePair implements ClientPair {
 
     private static final AMQP.BasicProperties PERSISTENT = new AMQP.BasicProperties.Builder()
             .contentType("application/json")
             .deliveryMode(2)
             .build();
 
-    private final Connection sending;
-    private final Connection receiving;
-    private final Channel out;
-    private final Channel in;
+    private final Connection senderConnection;
+    private final Connection receiverConnection;
+    private final Channel senderChannel;
+    private final Channel receiverChannel;
     private final String exchange;
     private final String queue;
-    private final int limit;
-    private final Semaphore inFlight;
+    private final int maxInFlight;
+    private final Semaphore inFlightPermits;
     private final int prefetch;
-    private final ConcurrentSkipListSet<Long> outstanding = new ConcurrentSkipListSet<>();
+    private final ConcurrentSkipListSet<Long> unconfirmedTags = new ConcurrentSkipListSet<>();
 
     /**
      * Connects and declares the topology.
      *
-     * @param limit the maximum number of unconfirmed messages
-     * @param log whether a stream gets a copy of each message, as AION's kanban log does
-     * @param type the queue type, {@code quorum} or {@code classic}
+     * @param maxInFlight the maximum number of unconfirmed messages
+     * @param withLogStream whether a stream gets a copy of each message, as AION's kanban log does
+     * @param queueType the queue type, {@code quorum} or {@code classic}
      */
-    BarePair(ConnectionFactory factory, String name, int limit, int prefetch, boolean log, String type)
+    BarePair(ConnectionFactory factory, String name, int maxInFlight, int prefetch, boolean withLogStream, String queueType)
             throws Exception {
         exchange = "bare." + name;
         queue = "bare." + name + ".queue";
-        this.limit = limit;
+        this.maxInFlight = maxInFlight;
         this.prefetch = prefetch;
-        inFlight = new Semaphore(limit);
-        sending = factory.newConnection("bare sender");
-        receiving = factory.newConnection("bare receiver");
-        out = sending.createChannel();
-        in = receiving.createChannel();
-        out.exchangeDeclare(exchange, "topic", true);
+        inFlightPermits = new Semaphore(maxInFlight);
+        senderConnection = factory.newConnection("bare sender");
+        receiverConnection = factory.newConnection("bare receiver");
+        senderChannel = senderConnection.createChannel();
+        receiverChannel = receiverConnection.createChannel();
+        senderChannel.exchangeDeclare(exchange, "topic", true);
         // Durable, not exclusive, and not deleted automatically.
-        out.queueDeclare(queue, true, false, false, Map.of("x-queue-type", type, "x-single-active-consumer", true));
-        out.queueBind(queue, exchange, "default.1");
-        if (log) {
+        senderChannel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", queueType, "x-single-active-consumer", true));
+        senderChannel.queueBind(queue, exchange, "default.1");
+        if (withLogStream) {
             String stream = exchange + ".log";
-            out.queueDeclare(
+            senderChannel.queueDeclare(
                     stream, true, false, false, Map.of("x-queue-type", "stream", "x-max-length-bytes", 100_000_000));
-            out.queueBind(stream, exchange, "#");
+            senderChannel.queueBind(stream, exchange, "#");
         }
-        out.confirmSelect();
+        senderChannel.confirmSelect();
         // A negative confirm frees its permit just like a positive one.
-        out.addConfirmListener(this::confirmed, this::confirmed);
+        senderChannel.addConfirmListener(this::onConfirm, this::onConfirm);
     }
 
-    private void confirmed(long tag, boolean multiple) {
+    private void onConfirm(long tag, boolean multiple) {
         if (multiple) {
-            var settled = outstanding.headSet(tag, true);
-            int count = settled.size();
-            settled.clear();
-            inFlight.release(count);
-        } else if (outstanding.remove(tag)) {
-            inFlight.release();
+            var confirmedTags = unconfirmedTags.headSet(tag, true);
+            int count = confirmedTags.size();
+            confirmedTags.clear();
+            inFlightPermits.release(count);
+        } else if (unconfirmedTags.remove(tag)) {
+            inFlightPermits.release();
         }
     }
 
@@ -84,13 +84,13 @@ final class BarePair implements Pair {
 
     @Override
     public void receive(LongConsumer handler) throws Exception {
-        in.basicQos(prefetch);
-        in.basicConsume(
+        receiverChannel.basicQos(prefetch);
+        receiverChannel.basicConsume(
                 queue,
                 false,
                 (tag, message) -> {
                     handler.accept(ByteBuffer.wrap(message.getBody()).getLong());
-                    in.basicAck(message.getEnvelope().getDeliveryTag(), false);
+                    receiverChannel.basicAck(message.getEnvelope().getDeliveryTag(), false);
                 },
                 tag -> {});
     }
@@ -100,25 +100,25 @@ final class BarePair implements Pair {
         byte[] body = new byte[Math.max(8, bytes)];
         Arrays.fill(body, (byte) 'x');
         ByteBuffer.wrap(body).putLong(tag);
-        inFlight.acquire();
-        outstanding.add(out.getNextPublishSeqNo());
+        inFlightPermits.acquire();
+        unconfirmedTags.add(senderChannel.getNextPublishSeqNo());
         // `true` publishes the message as mandatory.
-        out.basicPublish(exchange, "default.1", true, PERSISTENT, body);
+        senderChannel.basicPublish(exchange, "default.1", true, PERSISTENT, body);
     }
 
     @Override
     public void awaitConfirms() throws Exception {
         // Each unconfirmed message holds a permit, so this waits for all confirms.
-        inFlight.acquire(limit);
-        inFlight.release(limit);
+        inFlightPermits.acquire(maxInFlight);
+        inFlightPermits.release(maxInFlight);
     }
 
     @Override
     public void close() throws Exception {
-        out.queueDelete(queue);
-        out.queueDelete(exchange + ".log");
-        out.exchangeDelete(exchange);
-        sending.close();
-        receiving.close();
+        senderChannel.queueDelete(queue);
+        senderChannel.queueDelete(exchange + ".log");
+        senderChannel.exchangeDelete(exchange);
+        senderConnection.close();
+        receiverConnection.close();
     }
 }

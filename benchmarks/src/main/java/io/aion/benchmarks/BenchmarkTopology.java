@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /** An exchange, a queue and a log stream declared for one benchmark, with a pair of AION clients connected to them. */
-record BenchmarkTopology(Connection connection, String name, Pair pair) implements AutoCloseable {
+record BenchmarkTopology(Connection connection, String name, ClientPair pair) implements AutoCloseable {
 
-    static BenchmarkTopology declare(ConnectionFactory factory, BrokerAddress broker, String name, int inFlight)
+    static BenchmarkTopology declare(ConnectionFactory factory, BrokerAddress broker, String name, int maxInFlight)
             throws Exception {
         Connection connection = factory.newConnection("benchmark");
         try (Channel channel = connection.createChannel()) {
@@ -36,14 +36,14 @@ record BenchmarkTopology(Connection connection, String name, Pair pair) implemen
                     false,
                     Map.of("x-queue-type", "stream", "x-max-length-bytes", 100_000_000));
             channel.queueBind(exchange + ".log", exchange, "#");
-            Pair pair = AionPair.viaExchange(broker, exchange, exchange + ".queue", exchange + ".done", inFlight);
+            ClientPair pair = AionPair.viaExchange(broker, exchange, exchange + ".queue", exchange + ".done", maxInFlight);
             return new BenchmarkTopology(connection, exchange, pair);
         }
     }
 
     /** Returns a pair whose {@code close} also deletes this topology. */
-    Pair closingPair() {
-        return new Closing(pair, pair.name(), this);
+    ClientPair closingPair() {
+        return new TopologyClosingPair(pair, pair.name(), this);
     }
 
     @Override
@@ -59,7 +59,7 @@ record BenchmarkTopology(Connection connection, String name, Pair pair) implemen
         connection.close();
     }
 
-    private record Closing(Pair pair, String name, AutoCloseable with) implements Pair {
+    private record TopologyClosingPair(ClientPair pair, String name, AutoCloseable topology) implements ClientPair {
 
         @Override
         public void receive(LongConsumer handler) throws Exception {
@@ -78,7 +78,7 @@ record BenchmarkTopology(Connection connection, String name, Pair pair) implemen
 
         @Override
         public void close() throws Exception {
-            with.close();
+            topology.close();
         }
     }
 }

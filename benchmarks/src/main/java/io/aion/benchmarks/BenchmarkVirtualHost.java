@@ -45,19 +45,19 @@ record BenchmarkVirtualHost(URI management, String name, BrokerAddress broker) i
     /**
      * Creates the virtual host, replacing any with the same name.
      *
-     * @param services the content of a services.yml
+     * @param servicesYaml the content of a services.yml
      */
-    static BenchmarkVirtualHost create(URI management, BrokerAddress broker, String name, String services)
+    static BenchmarkVirtualHost create(URI management, BrokerAddress broker, String name, String servicesYaml)
             throws Exception {
-        URI old = URI.create(broker.uri());
+        URI brokerUri = URI.create(broker.uri());
         BenchmarkVirtualHost host = new BenchmarkVirtualHost(
-                management, name, new BrokerAddress(old.getScheme() + "://" + old.getRawAuthority() + "/" + name));
+                management, name, new BrokerAddress(brokerUri.getScheme() + "://" + brokerUri.getRawAuthority() + "/" + name));
         host.call("DELETE", "/vhosts/" + name, "");
         host.put("/vhosts/" + name, Map.of());
         host.put(
                 "/permissions/" + name + "/" + credentials(management)[0],
                 Map.of("configure", ".*", "write", ".*", "read", ".*"));
-        ServicesFile file = ServicesParser.parse(services.getBytes(StandardCharsets.UTF_8), name)
+        ServicesFile file = ServicesParser.parse(servicesYaml.getBytes(StandardCharsets.UTF_8), name)
                 .file()
                 .orElseThrow();
         host.declare(TopologyCompiler.compile(file, LIMITS, Set.of()));

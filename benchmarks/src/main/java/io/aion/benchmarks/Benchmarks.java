@@ -20,18 +20,18 @@ import org.HdrHistogram.Histogram;
  */
 public final class Benchmarks {
 
-    private static final int IN_FLIGHT = 32;
+    private static final int MAX_IN_FLIGHT = 32;
     private static final int BARE_PREFETCH = 32;
-    private static final int WARM_UP = Integer.getInteger("warmup", 2);
+    private static final int WARM_UP_ROUNDS = Integer.getInteger("warmup", 2);
     private static final int ROUNDS = Integer.getInteger("rounds", 5);
-    private static final double MILLION = 1_000_000.0;
+    private static final double NANOS_PER_MILLI = 1_000_000.0;
 
-    private final String url;
+    private final String amqpUrl;
     private final BrokerAddress broker;
 
-    private Benchmarks(String url) {
-        this.url = url;
-        this.broker = new BrokerAddress(url);
+    private Benchmarks(String amqpUrl) {
+        this.amqpUrl = amqpUrl;
+        this.broker = new BrokerAddress(amqpUrl);
     }
 
     public static void main(String[] args) throws Exception {
@@ -40,48 +40,48 @@ public final class Benchmarks {
             System.exit(2);
         }
         Benchmarks benchmarks = new Benchmarks(args[1]);
-        List<String> rest = List.of(args).subList(2, args.length);
+        List<String> arguments = List.of(args).subList(2, args.length);
         switch (args[0]) {
-            case "hop" -> benchmarks.hop();
-            case "rate" -> benchmarks.rate();
+            case "hop" -> benchmarks.measureLatency();
+            case "rate" -> benchmarks.measureThroughput();
             case "hops-meanwhile" -> {
-                try (Pair pair = rest.isEmpty()
-                        ? AionPair.between(benchmarks.broker, "bench-a", "bench-b", IN_FLIGHT)
-                        : BenchmarkTopology.declare(benchmarks.factory(), benchmarks.broker, rest.getFirst(), IN_FLIGHT)
+                try (ClientPair pair = arguments.isEmpty()
+                        ? AionPair.between(benchmarks.broker, "bench-a", "bench-b", MAX_IN_FLIGHT)
+                        : BenchmarkTopology.declare(benchmarks.connectionFactory(), benchmarks.broker, arguments.getFirst(), MAX_IN_FLIGHT)
                                 .closingPair()) {
                     HopsUnderLoad.run(pair);
                 }
             }
-            case "alone-aion" -> benchmarks.alone(true);
-            case "alone-bare" -> benchmarks.alone(false);
+            case "alone-aion" -> benchmarks.runAlone(true);
+            case "alone-bare" -> benchmarks.runAlone(false);
             case "cycles" ->
-                Cycles.run(
+                CycleBenchmark.run(
                         benchmarks.broker,
-                        rest.get(0),
-                        Duration.ofMillis(number(rest, 1)),
-                        number(rest, 2),
-                        number(rest, 3));
-            case "chain-link" -> ChainLink.run(rest.get(0), number(rest, 1));
-            case "rules" -> new RuleRate(benchmarks.url, rest.getFirst()).run();
-            case "press-day" -> PressDay.write(rest.get(0), number(rest, 1), number(rest, 2));
-            case "plant-day" -> PlantDay.write(rest.get(0), number(rest, 1), number(rest, 2));
+                        arguments.get(0),
+                        Duration.ofMillis(intArgument(arguments, 1)),
+                        intArgument(arguments, 2),
+                        intArgument(arguments, 3));
+            case "chain-link" -> ChainLink.run(arguments.get(0), intArgument(arguments, 1));
+            case "rules" -> new RuleBenchmark(benchmarks.amqpUrl, arguments.getFirst()).run();
+            case "press-day" -> PressDay.write(arguments.get(0), intArgument(arguments, 1), intArgument(arguments, 2));
+            case "plant-day" -> PlantDay.write(arguments.get(0), intArgument(arguments, 1), intArgument(arguments, 2));
             case "loss" -> new LossBenchmark(benchmarks.broker).run();
             case "log" ->
-                new TraceBenchmark(rest.get(0), number(rest, 2))
-                        .run(rest.get(1), number(rest, 3), number(rest, 4), rest.subList(5, rest.size()));
+                new TraceBenchmark(arguments.get(0), intArgument(arguments, 2))
+                        .run(arguments.get(1), intArgument(arguments, 3), intArgument(arguments, 4), arguments.subList(5, arguments.size()));
             case "replication" ->
-                new Replication(benchmarks.factory(), benchmarks.broker, rest.get(0))
-                        .run(rest.get(1), number(rest, 2), number(rest, 3));
-            case "device-declare" -> TwoDevices.declare(benchmarks.factory());
-            case "device-out" -> TwoDevices.send(benchmarks.broker, Path.of(rest.get(0)), rest.get(1), number(rest, 2));
+                new ReplicationBenchmark(benchmarks.connectionFactory(), benchmarks.broker, arguments.get(0))
+                        .run(arguments.get(1), intArgument(arguments, 2), intArgument(arguments, 3));
+            case "device-declare" -> TwoDevices.declareQueues(benchmarks.connectionFactory());
+            case "device-out" -> TwoDevices.runSender(benchmarks.broker, Path.of(arguments.get(0)), arguments.get(1), intArgument(arguments, 2));
             case "device-in" ->
-                TwoDevices.receive(benchmarks.broker, Path.of(rest.get(0)), rest.get(1), number(rest, 2));
+                TwoDevices.runReceiver(benchmarks.broker, Path.of(arguments.get(0)), arguments.get(1), intArgument(arguments, 2));
             case "device-both" ->
-                TwoDevices.runBoth(benchmarks.broker, URI.create(rest.get(0)), Path.of(rest.get(1)), number(rest, 2));
+                TwoDevices.runBoth(benchmarks.broker, URI.create(arguments.get(0)), Path.of(arguments.get(1)), intArgument(arguments, 2));
             case "device-offer" -> DeviceKanban.sendFiles(benchmarks.broker);
             case "device-arrive" -> DeviceKanban.printArrivals(benchmarks.broker);
-            case "device-gather" -> DeviceKanban.buildBacklog(benchmarks.broker, number(rest, 0));
-            case "device-count" -> DeviceKanban.count(benchmarks.broker, number(rest, 0));
+            case "device-gather" -> DeviceKanban.buildBacklog(benchmarks.broker, intArgument(arguments, 0));
+            case "device-count" -> DeviceKanban.countArrivals(benchmarks.broker, intArgument(arguments, 0));
             default -> {
                 System.err.println("no benchmark is called " + args[0]);
                 System.exit(2);
@@ -89,72 +89,72 @@ public final class Benchmarks {
         }
     }
 
-    private static int number(List<String> arguments, int index) {
+    private static int intArgument(List<String> arguments, int index) {
         return Integer.parseInt(arguments.get(index));
     }
 
-    private void hop() throws Exception {
-        try (Pair aion = AionPair.between(broker, "bench-a", "bench-b", IN_FLIGHT);
-                Pair grpc = new GrpcPair("bench-c", "bench-d", IN_FLIGHT);
-                Pair bare = new BarePair(factory(), "hop", IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
+    private void measureLatency() throws Exception {
+        try (ClientPair aion = AionPair.between(broker, "bench-a", "bench-b", MAX_IN_FLIGHT);
+                ClientPair grpc = new GrpcPair("bench-c", "bench-d", MAX_IN_FLIGHT);
+                ClientPair bare = new BarePair(connectionFactory(), "hop", MAX_IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
             // Rounds of 1,000 messages of 256 bytes, at 100 messages per second.
             compareHops(100, 1_000, 256, aion, grpc, bare);
         }
     }
 
     /** Measures the hop latency of the pairs in alternating rounds. The last pair is the baseline. */
-    private static void compareHops(int perSecond, int count, int bytes, Pair... pairs) throws Exception {
-        List<Hop> hops = new ArrayList<>();
-        for (Pair pair : pairs) {
-            Hop hop = new Hop();
-            hop.attach(pair);
-            hops.add(hop);
+    private static void compareHops(int perSecond, int messagesPerRound, int bytes, ClientPair... pairs) throws Exception {
+        List<LatencyMeter> meters = new ArrayList<>();
+        for (ClientPair pair : pairs) {
+            LatencyMeter meter = new LatencyMeter();
+            meter.attach(pair);
+            meters.add(meter);
         }
         List<List<Histogram>> results = new ArrayList<>();
         // Negative rounds are the warm-up.
-        for (int round = -WARM_UP; round < ROUNDS; round++) {
+        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             System.err.printf("hop: round %d of %d%s ...%n", round + 1, ROUNDS, round < 0 ? " (warm-up)" : "");
-            List<Histogram> times = new ArrayList<>();
+            List<Histogram> latencies = new ArrayList<>();
             for (int i = 0; i < pairs.length; i++) {
-                times.add(hops.get(i).round(pairs[i], count, perSecond, bytes));
+                latencies.add(meters.get(i).measureRound(pairs[i], messagesPerRound, perSecond, bytes));
             }
             if (round >= 0) {
-                results.add(times);
+                results.add(latencies);
             }
         }
-        int base = pairs.length - 1;
-        StringBuilder head = new StringBuilder(String.format(
-                "| hop at %d/s, %d B, %d rounds of %d | %s |", perSecond, bytes, ROUNDS, count, pairs[base].name()));
-        for (int i = 0; i < base; i++) {
-            head.append(String.format(" %s | ratio to %s |", pairs[i].name(), pairs[base].name()));
+        int baselineIndex = pairs.length - 1;
+        StringBuilder header = new StringBuilder(String.format(
+                "| hop at %d/s, %d B, %d rounds of %d | %s |", perSecond, bytes, ROUNDS, messagesPerRound, pairs[baselineIndex].name()));
+        for (int i = 0; i < baselineIndex; i++) {
+            header.append(String.format(" %s | ratio to %s |", pairs[i].name(), pairs[baselineIndex].name()));
         }
-        System.out.println(head + "\n|---|---|" + "---|---|".repeat(base));
+        System.out.println(header + "\n|---|---|" + "---|---|".repeat(baselineIndex));
         for (double percentile : new double[] {50, 90, 99, 99.9}) {
-            Figures baseline = figures(results, base, percentile);
+            MetricSamples baseline = percentileMillis(results, baselineIndex, percentile);
             StringBuilder row = new StringBuilder(
-                    "| p" + (percentile == 99.9 ? "99.9" : (int) percentile) + " | " + baseline.text("%.2f") + " ms |");
-            for (int i = 0; i < base; i++) {
-                Figures measured = figures(results, i, percentile);
+                    "| p" + (percentile == 99.9 ? "99.9" : (int) percentile) + " | " + baseline.summary("%.2f") + " ms |");
+            for (int i = 0; i < baselineIndex; i++) {
+                MetricSamples measured = percentileMillis(results, i, percentile);
                 row.append(String.format(
                         " %s ms | %s |",
-                        measured.text("%.2f"), measured.dividedBy(baseline).text("%.2f")));
+                        measured.summary("%.2f"), measured.dividedBy(baseline).summary("%.2f")));
             }
             System.out.println(row);
         }
     }
 
-    private static Figures figures(List<List<Histogram>> rounds, int pair, double percentile) {
-        Figures figures = new Figures();
-        rounds.forEach(round -> figures.add(round.get(pair).getValueAtPercentile(percentile) / MILLION));
+    private static MetricSamples percentileMillis(List<List<Histogram>> rounds, int pairIndex, double percentile) {
+        MetricSamples figures = new MetricSamples();
+        rounds.forEach(round -> figures.add(round.get(pairIndex).getValueAtPercentile(percentile) / NANOS_PER_MILLI));
         return figures;
     }
 
-    private void rate() throws Exception {
+    private void measureThroughput() throws Exception {
         System.out.printf(
                 "| sustained rate, %d rounds | AION | bare | ratio, round by round |%n|---|---|---|---|%n", ROUNDS);
-        try (Pair aion = AionPair.between(broker, "bench-a", "bench-b", IN_FLIGHT);
-                Pair bare = new BarePair(factory(), "rate", IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
-            compareRates(aion, bare, IN_FLIGHT, 256);
+        try (ClientPair aion = AionPair.between(broker, "bench-a", "bench-b", MAX_IN_FLIGHT);
+                ClientPair bare = new BarePair(connectionFactory(), "rate", MAX_IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
+            compareRates(aion, bare, MAX_IN_FLIGHT, 256);
         }
     }
 
@@ -162,40 +162,40 @@ public final class Benchmarks {
      * Runs one pair alone, so that a script can measure its cost. Prints {@code begin} after the warm-up. At the end,
      * prints the message count, the rate per second, and this process's CPU microseconds per message.
      */
-    private void alone(boolean aion) throws Exception {
-        try (Pair pair = aion
-                ? AionPair.between(broker, "bench-a", "bench-b", IN_FLIGHT)
-                : new BarePair(factory(), "alone", IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
-            RateRun rate = new RateRun();
-            rate.attach(pair);
-            rate.perSecond(pair, 20_000, 256);
+    private void runAlone(boolean useAion) throws Exception {
+        try (ClientPair pair = useAion
+                ? AionPair.between(broker, "bench-a", "bench-b", MAX_IN_FLIGHT)
+                : new BarePair(connectionFactory(), "alone", MAX_IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
+            ThroughputMeter meter = new ThroughputMeter();
+            meter.attach(pair);
+            meter.measureRound(pair, 20_000, 256);
             System.out.println("begin");
-            Duration before = processorTime();
+            Duration cpuBefore = cpuTime();
             int count = ROUNDS * 20_000;
-            double perSecond = rate.perSecond(pair, count, 256);
-            double cpuMicros = processorTime().minus(before).toNanos() / 1e3 / count;
+            double perSecond = meter.measureRound(pair, count, 256);
+            double cpuMicros = cpuTime().minus(cpuBefore).toNanos() / 1e3 / count;
             System.out.printf(Locale.ROOT, "%d %.0f %.1f%n", count, perSecond, cpuMicros);
         }
     }
 
-    private static Duration processorTime() {
+    private static Duration cpuTime() {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
-    private static void compareRates(Pair aion, Pair bare, int inFlight, int bytes) throws Exception {
+    private static void compareRates(ClientPair aion, ClientPair bare, int inFlight, int bytes) throws Exception {
         int count = 20_000;
-        RateRun first = new RateRun();
-        RateRun second = new RateRun();
-        first.attach(aion);
-        second.attach(bare);
+        ThroughputMeter aionMeter = new ThroughputMeter();
+        ThroughputMeter bareMeter = new ThroughputMeter();
+        aionMeter.attach(aion);
+        bareMeter.attach(bare);
         // Warm up both pairs.
-        first.perSecond(aion, count, bytes);
-        second.perSecond(bare, count, bytes);
-        Figures a = new Figures();
-        Figures b = new Figures();
+        aionMeter.measureRound(aion, count, bytes);
+        bareMeter.measureRound(bare, count, bytes);
+        MetricSamples aionRates = new MetricSamples();
+        MetricSamples bareRates = new MetricSamples();
         for (int round = 0; round < ROUNDS; round++) {
-            a.add(first.perSecond(aion, count, bytes));
-            b.add(second.perSecond(bare, count, bytes));
+            aionRates.add(aionMeter.measureRound(aion, count, bytes));
+            bareRates.add(bareMeter.measureRound(bare, count, bytes));
         }
         System.out.printf(
                 Locale.ROOT,
@@ -203,12 +203,12 @@ public final class Benchmarks {
                 inFlight,
                 bytes,
                 count,
-                a.text("%.0f"),
-                b.text("%.0f"),
-                a.dividedBy(b).text("%.2f"));
+                aionRates.summary("%.0f"),
+                bareRates.summary("%.0f"),
+                aionRates.dividedBy(bareRates).summary("%.2f"));
     }
 
-    private ConnectionFactory factory() {
+    private ConnectionFactory connectionFactory() {
         return broker.connections();
     }
 }

@@ -40,45 +40,45 @@ final class ChainLink {
     }
 
     private static void send(MicroserviceClient client, int count) throws InterruptedException {
-        long cycle = client.environment().cycle().toNanos();
-        long due = System.nanoTime();
+        long cycleNanos = client.environment().cycle().toNanos();
+        long dueNanos = System.nanoTime();
         for (int i = 0; i < count; i++) {
             // Skip missed cycles instead of catching up, as aionctl's project template "cycle" does.
-            due = Math.max(due + cycle, System.nanoTime());
-            while (System.nanoTime() < due) {
-                LockSupport.parkNanos(due - System.nanoTime());
+            dueNanos = Math.max(dueNanos + cycleNanos, System.nanoTime());
+            while (System.nanoTime() < dueNanos) {
+                LockSupport.parkNanos(dueNanos - System.nanoTime());
             }
-            client.send(stamped());
+            client.send(timestampedKanban());
         }
     }
 
-    private static void receive(MicroserviceClient client, boolean forwards, int count) throws InterruptedException {
-        long[] delays = new long[count];
+    private static void receive(MicroserviceClient client, boolean shouldForward, int count) throws InterruptedException {
+        long[] latenciesMicros = new long[count];
         CountDownLatch remaining = new CountDownLatch(count);
         client.receive(work -> {
             if (work.kanban().metadata().get("stamp") instanceof Number stamp) {
-                delays[count - (int) remaining.getCount()] = now() - stamp.longValue();
+                latenciesMicros[count - (int) remaining.getCount()] = nowMicros() - stamp.longValue();
                 remaining.countDown();
             }
-            if (forwards) {
-                work.finish(stamped());
+            if (shouldForward) {
+                work.finish(timestampedKanban());
             }
         });
         remaining.await();
         // The next process is still measuring, and printing would disturb it.
         TimeUnit.SECONDS.sleep(1);
         StringBuilder lines = new StringBuilder();
-        for (long delay : delays) {
-            lines.append(forwards ? "1 " : "2 ").append(delay).append('\n');
+        for (long latency : latenciesMicros) {
+            lines.append(shouldForward ? "1 " : "2 ").append(latency).append('\n');
         }
         System.out.print(lines);
     }
 
-    private static Kanban stamped() {
-        return Kanban.of(Map.of("stamp", now(), "fill", PADDING));
+    private static Kanban timestampedKanban() {
+        return Kanban.of(Map.of("stamp", nowMicros(), "fill", PADDING));
     }
 
-    private static long now() {
+    private static long nowMicros() {
         return Micros.now(Clock.systemUTC());
     }
 }

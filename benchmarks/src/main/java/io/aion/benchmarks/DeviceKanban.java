@@ -26,13 +26,13 @@ import java.util.function.Consumer;
 final class DeviceKanban {
 
     private static final Clock CLOCK = Clock.systemUTC();
-    private static final int IN_FLIGHT = 1_000;
-    private static final long REPORT_MILLIS = 500;
+    private static final int MAX_IN_FLIGHT = 1_000;
+    private static final long REPORT_INTERVAL_MILLIS = 500;
 
-    private long arrived;
-    private long missing;
-    private long late;
-    private long next;
+    private long arrivedCount;
+    private long skippedCount;
+    private long lateCount;
+    private long nextExpectedNumber;
 
     private DeviceKanban() {}
 
@@ -44,7 +44,7 @@ final class DeviceKanban {
         try (KanbanSender sender = KanbanSender.open(broker, SenderSettings.DEFAULT, CLOCK)) {
             for (String name = names.readLine(); name != null; name = names.readLine()) {
                 System.out.println(CLOCK.millis());
-                sender.send(Target.queue(TwoDevices.QUEUE), Kanban.empty().withFiles("", List.of(name)), trail())
+                sender.send(Target.queue(TwoDevices.RECORDER_QUEUE), Kanban.empty().withFiles("", List.of(name)), newTrail())
                         .get();
             }
         }
@@ -52,29 +52,29 @@ final class DeviceKanban {
 
     /** Builds a backlog of numbered kanban, dated as if they had accumulated over the last day. */
     static void buildBacklog(BrokerAddress broker, int count) throws Exception {
-        long day = TimeUnit.DAYS.toMicros(1);
-        long first = Micros.now(CLOCK) - day;
-        try (KanbanSender sender = KanbanSender.open(broker, SenderSettings.DEFAULT.withInFlight(IN_FLIGHT), CLOCK)) {
-            CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+        long dayMicros = TimeUnit.DAYS.toMicros(1);
+        long startMicros = Micros.now(CLOCK) - dayMicros;
+        try (KanbanSender sender = KanbanSender.open(broker, SenderSettings.DEFAULT.withInFlight(MAX_IN_FLIGHT), CLOCK)) {
+            CompletableFuture<Void> lastConfirm = CompletableFuture.completedFuture(null);
             for (int i = 0; i < count; i++) {
-                last = sender.send(
-                        Target.queue(TwoDevices.QUEUE),
+                lastConfirm = sender.send(
+                        Target.queue(TwoDevices.RECORDER_QUEUE),
                         Kanban.of(Map.of("i", i)),
-                        trail().withSent(first + i * day / count));
+                        newTrail().withSent(startMicros + i * dayMicros / count));
             }
-            last.get();
+            lastConfirm.get();
         }
     }
 
     /** Returns the tracing data for the first kanban of a flow, from instance 1 of the microservice "sensor". */
-    private static Trail trail() {
+    private static Trail newTrail() {
         String id = KanbanId.first(CLOCK);
         return new Trail(id, id, List.of(), "sensor", 1, 0, 0, 0, "");
     }
 
     /** Prints the arrival time of each kanban in epoch milliseconds. */
     static void printArrivals(BrokerAddress broker) throws InterruptedException {
-        try (KanbanReader reader = read(broker, _ -> System.out.println(CLOCK.millis()))) {
+        try (KanbanReader reader = openReader(broker, _ -> System.out.println(CLOCK.millis()))) {
             while (!reader.isReading()) {
                 Thread.sleep(1);
             }
@@ -84,38 +84,38 @@ final class DeviceKanban {
     }
 
     /**
-     * Counts numbered kanban until {@code expected} have arrived. Twice a second, prints the time and the numbers of
+     * Counts numbered kanban until {@code expectedCount} have arrived. Twice a second, prints the time and the numbers of
      * kanban that arrived, were skipped, and were late or duplicated.
      */
-    static void count(BrokerAddress broker, int expected) throws InterruptedException {
+    static void countArrivals(BrokerAddress broker, int expectedCount) throws InterruptedException {
         DeviceKanban counter = new DeviceKanban();
-        try (KanbanReader reader = read(broker, counter::add)) {
-            while (!counter.report(reader, expected)) {
-                Thread.sleep(REPORT_MILLIS);
+        try (KanbanReader reader = openReader(broker, counter::recordArrival)) {
+            while (!counter.printProgress(reader, expectedCount)) {
+                Thread.sleep(REPORT_INTERVAL_MILLIS);
             }
         }
     }
 
-    private synchronized void add(Delivery delivery) {
+    private synchronized void recordArrival(Delivery delivery) {
         long number = delivery.kanban().metadata().get("i") instanceof Number i ? i.longValue() : -1;
-        arrived++;
-        if (number < next) {
-            late++;
+        arrivedCount++;
+        if (number < nextExpectedNumber) {
+            lateCount++;
         } else {
-            missing += number - next;
-            next = number + 1;
+            skippedCount += number - nextExpectedNumber;
+            nextExpectedNumber = number + 1;
         }
     }
 
     /** Prints the counts, and returns whether all expected kanban have arrived. */
-    private synchronized boolean report(KanbanReader reader, int expected) {
+    private synchronized boolean printProgress(KanbanReader reader, int expectedCount) {
         System.out.printf(
                 "%d %d %d %d%n",
-                CLOCK.millis(), arrived, missing, late + reader.stats().repeated());
-        return arrived >= expected;
+                CLOCK.millis(), arrivedCount, skippedCount, lateCount + reader.stats().repeated());
+        return arrivedCount >= expectedCount;
     }
 
-    private static KanbanReader read(BrokerAddress broker, Consumer<Delivery> consumer) {
+    private static KanbanReader openReader(BrokerAddress broker, Consumer<Delivery> consumer) {
         return KanbanReader.open(
                 broker,
                 Names.beforeQueue("recorder", 1),

@@ -12,37 +12,37 @@ import java.util.function.Predicate;
  */
 class ErrorReportingObserver<T> implements StreamObserver<T> {
 
-    private final Predicate<Status> expected;
-    private final Runnable done;
+    private final Predicate<Status> isExpected;
+    private final Runnable onEnd;
 
     /**
      * Creates an observer for one call.
      *
-     * @param expected selects failures that are not printed, because they are counted elsewhere or caused by closing
-     * @param done called when the call ends, whether it succeeded or failed
+     * @param isExpected selects failures that are not printed, because they are counted elsewhere or caused by closing
+     * @param onEnd called when the call ends, whether it succeeded or failed
      */
-    ErrorReportingObserver(Predicate<Status> expected, Runnable done) {
-        this.expected = expected;
-        this.done = done;
+    ErrorReportingObserver(Predicate<Status> isExpected, Runnable onEnd) {
+        this.isExpected = isExpected;
+        this.onEnd = onEnd;
     }
 
     @Override
-    public void onNext(T answer) {
-        if (answer instanceof Response response && response.getStatus() != ResponseStatus.SUCCESS) {
+    public void onNext(T value) {
+        if (value instanceof Response response && response.getStatus() != ResponseStatus.SUCCESS) {
             System.err.println("status-kanban answers: " + response.getError());
         }
     }
 
     @Override
     public void onError(Throwable failure) {
-        if (!expected.test(Status.fromThrowable(failure))) {
+        if (!isExpected.test(Status.fromThrowable(failure))) {
             System.err.println("status-kanban answers: " + failure.getMessage());
         }
-        done.run();
+        onEnd.run();
     }
 
     @Override
     public void onCompleted() {
-        done.run();
+        onEnd.run();
     }
 }

@@ -18,33 +18,33 @@ import java.util.function.LongConsumer;
  * A sender and a receiver that use the gRPC API of aion-core, AION's predecessor. The gateway service status-kanban
  * connects them to RabbitMQ. Like a real gRPC microservice, the receiver answers each kanban with one of its own.
  */
-final class GrpcPair implements Pair {
+final class GrpcPair implements ClientPair {
 
     /** The gRPC port of status-kanban and all-in-one (see docs/reference/ports.md). */
-    private static final int PORT = 11_010;
+    private static final int GRPC_PORT = 11_010;
 
-    private static final int CLOSE_SECONDS = 5;
+    private static final int CLOSE_TIMEOUT_SECONDS = 5;
 
-    private final String from;
-    private final String to;
-    private final int limit;
+    private final String senderName;
+    private final String receiverName;
+    private final int maxInFlight;
     /** Each unanswered request holds one permit. */
     private final Semaphore inFlight;
-    private final ManagedChannel sending = channel();
-    private final ManagedChannel receiving = channel();
-    private final KanbanGrpc.KanbanStub sender = KanbanGrpc.newStub(sending);
-    private final KanbanGrpc.KanbanStub receiver = KanbanGrpc.newStub(receiving);
+    private final ManagedChannel senderChannel = openChannel();
+    private final ManagedChannel receiverChannel = openChannel();
+    private final KanbanGrpc.KanbanStub sender = KanbanGrpc.newStub(senderChannel);
+    private final KanbanGrpc.KanbanStub receiver = KanbanGrpc.newStub(receiverChannel);
     private volatile boolean closing;
 
-    GrpcPair(String from, String to, int inFlight) {
-        this.from = from;
-        this.to = to;
-        this.limit = inFlight;
-        this.inFlight = new Semaphore(inFlight);
+    GrpcPair(String senderName, String receiverName, int maxInFlight) {
+        this.senderName = senderName;
+        this.receiverName = receiverName;
+        this.maxInFlight = maxInFlight;
+        this.inFlight = new Semaphore(maxInFlight);
     }
 
-    private static ManagedChannel channel() {
-        return NettyChannelBuilder.forAddress("127.0.0.1", PORT).usePlaintext().build();
+    private static ManagedChannel openChannel() {
+        return NettyChannelBuilder.forAddress("127.0.0.1", GRPC_PORT).usePlaintext().build();
     }
 
     @Override
@@ -56,7 +56,7 @@ final class GrpcPair implements Pair {
     public void receive(LongConsumer handler) {
         InitializeService init = InitializeService.newBuilder()
                 .setInitType(InitializeType.START_SERVICE)
-                .setMicroserviceName(to)
+                .setMicroserviceName(receiverName)
                 .setProcessNumber(1)
                 .build();
         receiver.receiveKanban(init, new ErrorReportingObserver<>(status -> closing, () -> {}) {
@@ -65,7 +65,7 @@ final class GrpcPair implements Pair {
                 handler.accept(
                         (long) kanban.getMetadata().getFieldsOrThrow("tag").getNumberValue());
                 receiver.sendKanban(
-                        request(to, Struct.getDefaultInstance()),
+                        request(receiverName, Struct.getDefaultInstance()),
                         new ErrorReportingObserver<Response>(status -> closing, () -> {}));
             }
         });
@@ -84,7 +84,7 @@ final class GrpcPair implements Pair {
                 .build();
         inFlight.acquire();
         sender.sendKanban(
-                request(from, metadata), new ErrorReportingObserver<Response>(status -> closing, inFlight::release));
+                request(senderName, metadata), new ErrorReportingObserver<Response>(status -> closing, inFlight::release));
     }
 
     private static Request request(String service, Struct metadata) {
@@ -101,16 +101,16 @@ final class GrpcPair implements Pair {
     @Override
     public void awaitConfirms() throws InterruptedException {
         // Each unanswered request holds a permit, so this waits for all responses.
-        inFlight.acquire(limit);
-        inFlight.release(limit);
+        inFlight.acquire(maxInFlight);
+        inFlight.release(maxInFlight);
     }
 
     @Override
     public void close() throws InterruptedException {
         awaitConfirms();
         closing = true;
-        for (ManagedChannel channel : new ManagedChannel[] {receiving, sending}) {
-            channel.shutdownNow().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        for (ManagedChannel channel : new ManagedChannel[] {receiverChannel, senderChannel}) {
+            channel.shutdownNow().awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 }

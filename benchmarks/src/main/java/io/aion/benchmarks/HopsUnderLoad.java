@@ -17,37 +17,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class HopsUnderLoad {
 
-    private static final int PER_SECOND = 100;
-    private static final int BYTES = 256;
-    private static final int WARM_UP = 5_000;
-    private static final double MILLION = 1_000_000.0;
+    private static final int MESSAGES_PER_SECOND = 100;
+    private static final int MESSAGE_BYTES = 256;
+    private static final int WARM_UP_MESSAGES = 5_000;
+    private static final double NANOS_PER_MILLI = 1_000_000.0;
 
     private HopsUnderLoad() {}
 
-    static void run(Pair pair) throws Exception {
-        Hop hop = new Hop();
-        hop.attach(pair);
-        hop.round(pair, WARM_UP, 1_000, BYTES);
+    static void run(ClientPair pair) throws Exception {
+        LatencyMeter meter = new LatencyMeter();
+        meter.attach(pair);
+        meter.measureRound(pair, WARM_UP_MESSAGES, 1_000, MESSAGE_BYTES);
         System.out.println("ready");
-        Map<String, Histogram> byPhase = new LinkedHashMap<>();
+        Map<String, Histogram> latenciesByPhase = new LinkedHashMap<>();
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String phase = input.readLine(); phase != null; ) {
             // Each round lasts a quarter of a second.
-            Histogram times = hop.round(pair, PER_SECOND / 4, PER_SECOND, BYTES);
+            Histogram latencies = meter.measureRound(pair, MESSAGES_PER_SECOND / 4, MESSAGES_PER_SECOND, MESSAGE_BYTES);
             // Discard a round during which the phase has changed.
             if (input.ready()) {
                 phase = nextPhase(input);
             } else if (!phase.isEmpty()) {
-                byPhase.computeIfAbsent(phase, _ -> new Histogram(times)).add(times);
+                latenciesByPhase.computeIfAbsent(phase, _ -> new Histogram(latencies)).add(latencies);
             }
         }
-        byPhase.forEach((name, times) -> System.out.printf(
+        latenciesByPhase.forEach((name, latencies) -> System.out.printf(
                 Locale.ROOT,
                 "%s;%d;%.2f;%.2f%n",
                 name,
-                times.getTotalCount(),
-                times.getValueAtPercentile(50) / MILLION,
-                times.getValueAtPercentile(99) / MILLION));
+                latencies.getTotalCount(),
+                latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
+                latencies.getValueAtPercentile(99) / NANOS_PER_MILLI));
     }
 
     /** Reads the name of the next phase. Returns null for the line {@code end}. */

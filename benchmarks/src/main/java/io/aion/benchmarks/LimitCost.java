@@ -29,44 +29,44 @@ public final class LimitCost {
     private static final int ROWS = 2_000;
     private static final int WORD_BITS = 16;
     private static final int WORDS = ROWS / WORD_BITS;
-    private static final int WARM_UP = Integer.getInteger("warmup", 2);
+    private static final int WARM_UP_ROUNDS = Integer.getInteger("warmup", 2);
     private static final int ROUNDS = Integer.getInteger("rounds", 5);
-    private static final int READINGS = 500;
+    private static final int READINGS_PER_ROUND = 500;
 
     private final String title;
     private final RuleRun rule;
-    private final byte[] reading;
-    private final Figures ruleMicros = new Figures();
-    private final Figures totalMicros = new Figures();
-    private long now = 1_800_000_000_000L;
+    private final byte[] readingJson;
+    private final MetricSamples ruleMicros = new MetricSamples();
+    private final MetricSamples totalMicros = new MetricSamples();
+    private long simulatedMillis = 1_800_000_000_000L;
 
     /**
      * Prepares one variant.
      *
      * @param header the header of limits.csv
-     * @param row returns the CSV row with a given index
-     * @param tags the number of tags in the reading
+     * @param rowAt returns the CSV row with a given index
+     * @param tagCount the number of tags in the reading
      * @param value the value of every tag
      */
-    private LimitCost(String title, String header, IntFunction<String> row, int tags, Object value) {
+    private LimitCost(String title, String header, IntFunction<String> rowAt, int tagCount, Object value) {
         this.title = title;
-        String csv = IntStream.range(0, ROWS).mapToObj(row).collect(Collectors.joining("\n", header + "\n", "\n"));
+        String csv = IntStream.range(0, ROWS).mapToObj(rowAt).collect(Collectors.joining("\n", header + "\n", "\n"));
         byte[] services = "microservices: {limits: {readyMade: {alarm: {limits: limits.csv}}}}".getBytes(UTF_8);
         ServicesFile file =
                 ServicesParser.parse(services, "services.yml").file().orElseThrow();
-        LimitsFile list = LimitsFile.of("limits.csv", csv.getBytes(UTF_8));
-        if (!list.faults().isEmpty()) {
-            throw new IllegalStateException(list.faults().toString());
+        LimitsFile limitsFile = LimitsFile.of("limits.csv", csv.getBytes(UTF_8));
+        if (!limitsFile.faults().isEmpty()) {
+            throw new IllegalStateException(limitsFile.faults().toString());
         }
-        rule = new RuleRun(file.rule(file.microservice("limits").orElseThrow(), list.limits()), Map.of(), 0);
+        rule = new RuleRun(file.rule(file.microservice("limits").orElseThrow(), limitsFile.limits()), Map.of(), 0);
         Map<String, @Nullable Object> metadata = new HashMap<>();
         metadata.put("machine", Map.of("name", "press", "faults", Map.of()));
-        IntStream.range(0, tags).forEach(tag -> metadata.put("tag" + tag, value));
-        reading = KanbanCodec.toJson(Kanban.of(metadata));
+        IntStream.range(0, tagCount).forEach(tag -> metadata.put("tag" + tag, value));
+        readingJson = KanbanCodec.toJson(Kanban.of(metadata));
     }
 
     public static void main(String[] args) {
-        List<LimitCost> lists = List.of(
+        List<LimitCost> variants = List.of(
                 new LimitCost("analog limits", "tag,high", row -> "tag" + row + ",80", ROWS, 20.5),
                 new LimitCost(
                         "bits of 125 words",
@@ -75,37 +75,37 @@ public final class LimitCost {
                         WORDS,
                         0L),
                 new LimitCost("bits of one array", "tag,bit", row -> "tag0," + row, 1, Collections.nCopies(WORDS, 0L)));
-        for (int round = -WARM_UP; round < ROUNDS; round++) {
-            for (LimitCost list : lists) {
-                list.measure(round >= 0);
+        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+            for (LimitCost variant : variants) {
+                variant.measure(round >= 0);
             }
         }
         System.out.println(
                 "| 2,000 rows, microseconds per reading | rule | with decoding | ratio to analog |\n|---|---|---|---|");
-        for (LimitCost list : lists) {
+        for (LimitCost variant : variants) {
             System.out.printf(
                     "| %s | %s | %s | %s |%n",
-                    list.title,
-                    list.ruleMicros.text("%.0f"),
-                    list.totalMicros.text("%.0f"),
-                    list.totalMicros.dividedBy(lists.getFirst().totalMicros).text("%.2f"));
+                    variant.title,
+                    variant.ruleMicros.summary("%.0f"),
+                    variant.totalMicros.summary("%.0f"),
+                    variant.totalMicros.dividedBy(variants.getFirst().totalMicros).summary("%.2f"));
         }
     }
 
     private void measure(boolean recordResult) {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long start = threads.getCurrentThreadCpuTime();
+        ThreadMXBean threadBean = ManagementFactory.getThreadMXBean();
+        long start = threadBean.getCurrentThreadCpuTime();
         long ruleNanos = 0;
-        for (int count = 0; count < READINGS; count++) {
-            now += 1_000;
-            RuleInput input = new RuleInput(KanbanCodec.fromJson(reading), "plc", now, now);
-            long decoded = threads.getCurrentThreadCpuTime();
-            rule.receive(input, now);
-            ruleNanos += threads.getCurrentThreadCpuTime() - decoded;
+        for (int count = 0; count < READINGS_PER_ROUND; count++) {
+            simulatedMillis += 1_000;
+            RuleInput input = new RuleInput(KanbanCodec.fromJson(readingJson), "plc", simulatedMillis, simulatedMillis);
+            long ruleStart = threadBean.getCurrentThreadCpuTime();
+            rule.receive(input, simulatedMillis);
+            ruleNanos += threadBean.getCurrentThreadCpuTime() - ruleStart;
         }
         if (recordResult) {
-            ruleMicros.add(ruleNanos / 1_000.0 / READINGS);
-            totalMicros.add((threads.getCurrentThreadCpuTime() - start) / 1_000.0 / READINGS);
+            ruleMicros.add(ruleNanos / 1_000.0 / READINGS_PER_ROUND);
+            totalMicros.add((threadBean.getCurrentThreadCpuTime() - start) / 1_000.0 / READINGS_PER_ROUND);
         }
     }
 }

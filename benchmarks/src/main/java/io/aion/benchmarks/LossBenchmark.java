@@ -25,9 +25,9 @@ import java.util.concurrent.locks.LockSupport;
 final class LossBenchmark {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final int EARLY = 10_000;
+    private static final int EARLY_KANBAN = 10_000;
     private static final int SENDERS = 8;
-    private static final int PER_SENDER = 2_500;
+    private static final int KANBAN_PER_SENDER = 2_500;
 
     private final BrokerAddress broker;
 
@@ -38,32 +38,32 @@ final class LossBenchmark {
     void run() throws Exception {
         System.out.println("| what | sent and confirmed | handled | lost | out of order |\n|---|---|---|---|---|");
         sendBeforeConnect();
-        manySenders();
+        sendFromManySenders();
     }
 
     private void sendBeforeConnect() throws Exception {
-        Count count = new Count();
-        try (MicroserviceClient sender = client("bench-a")) {
-            send(sender, 0, EARLY).join();
-            try (MicroserviceClient receiver = client("bench-b")) {
-                count.attach(receiver, 0);
-                BoundedWait.until(() -> count.handled.get() >= EARLY, TIMEOUT, "all early kanban are handled");
-                count.print("10,000 sent before the receiver connects", EARLY);
+        DeliveryCounter counter = new DeliveryCounter();
+        try (MicroserviceClient sender = connect("bench-a")) {
+            send(sender, 0, EARLY_KANBAN).join();
+            try (MicroserviceClient receiver = connect("bench-b")) {
+                counter.attach(receiver, 0);
+                BoundedWait.until(() -> counter.handled.get() >= EARLY_KANBAN, TIMEOUT, "all early kanban are handled");
+                counter.print("10,000 sent before the receiver connects", EARLY_KANBAN);
             }
         }
     }
 
-    private void manySenders() throws Exception {
-        Count count = new Count();
-        try (MicroserviceClient receiver = client("bench-b")) {
+    private void sendFromManySenders() throws Exception {
+        DeliveryCounter counter = new DeliveryCounter();
+        try (MicroserviceClient receiver = connect("bench-b")) {
             // With 0.1 ms of work per kanban, the receiver is slower than the eight senders together.
-            count.attach(receiver, 100_000);
+            counter.attach(receiver, 100_000);
             List<Thread> threads = new ArrayList<>();
             for (int i = 0; i < SENDERS; i++) {
-                int id = i;
+                int senderId = i;
                 threads.add(Thread.ofPlatform().start(() -> {
-                    try (MicroserviceClient sender = client("bench-a")) {
-                        send(sender, id, PER_SENDER).join();
+                    try (MicroserviceClient sender = connect("bench-a")) {
+                        send(sender, senderId, KANBAN_PER_SENDER).join();
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
@@ -72,21 +72,21 @@ final class LossBenchmark {
             for (Thread thread : threads) {
                 thread.join();
             }
-            BoundedWait.until(() -> count.handled.get() >= SENDERS * PER_SENDER, TIMEOUT, "all kanban are handled");
-            count.print("20,000 by 8 senders, slow receiver", SENDERS * PER_SENDER);
+            BoundedWait.until(() -> counter.handled.get() >= SENDERS * KANBAN_PER_SENDER, TIMEOUT, "all kanban are handled");
+            counter.print("20,000 by 8 senders, slow receiver", SENDERS * KANBAN_PER_SENDER);
         }
     }
 
-    private static CompletableFuture<Void> send(MicroserviceClient sender, int id, int count)
+    private static CompletableFuture<Void> send(MicroserviceClient sender, int senderId, int count)
             throws InterruptedException {
         List<CompletableFuture<Void>> confirms = new ArrayList<>();
         for (long n = 1; n <= count; n++) {
-            confirms.add(sender.send(Kanban.of(Map.of("sender", id, "n", n))));
+            confirms.add(sender.send(Kanban.of(Map.of("sender", senderId, "n", n))));
         }
         return CompletableFuture.allOf(confirms.toArray(CompletableFuture[]::new));
     }
 
-    private MicroserviceClient client(String service) {
+    private MicroserviceClient connect(String service) {
         return MicroserviceClient.connect(
                 new InstanceEnvironment(
                         broker,
@@ -104,20 +104,20 @@ final class LossBenchmark {
                 Clock.systemUTC());
     }
 
-    private static final class Count {
+    private static final class DeliveryCounter {
 
         private final AtomicLong handled = new AtomicLong();
-        private final AtomicLong disordered = new AtomicLong();
-        private final Map<Long, Long> lastOfSender = new ConcurrentHashMap<>();
+        private final AtomicLong outOfOrder = new AtomicLong();
+        private final Map<Long, Long> lastSequenceBySender = new ConcurrentHashMap<>();
 
         void attach(MicroserviceClient receiver, long workNanos) {
             receiver.receive(work -> {
                 Map<String, ?> metadata = work.kanban().metadata();
-                if (metadata.get("sender") instanceof Long id && metadata.get("n") instanceof Long n) {
-                    if (lastOfSender.getOrDefault(id, 0L) + 1 != n) {
-                        disordered.incrementAndGet();
+                if (metadata.get("sender") instanceof Long senderId && metadata.get("n") instanceof Long sequence) {
+                    if (lastSequenceBySender.getOrDefault(senderId, 0L) + 1 != sequence) {
+                        outOfOrder.incrementAndGet();
                     }
-                    lastOfSender.put(id, n);
+                    lastSequenceBySender.put(senderId, sequence);
                     if (workNanos > 0) {
                         LockSupport.parkNanos(workNanos);
                     }
@@ -128,7 +128,7 @@ final class LossBenchmark {
 
         void print(String label, int sent) {
             System.out.printf(
-                    "| %s | %d | %d | %d | %d |%n", label, sent, handled.get(), sent - handled.get(), disordered.get());
+                    "| %s | %d | %d | %d | %d |%n", label, sent, handled.get(), sent - handled.get(), outOfOrder.get());
         }
     }
 }

@@ -17,21 +17,21 @@ import java.util.stream.Stream;
  */
 final class PlantDay {
 
-    private static final List<String> KINDS = List.of("temperature", "pressure", "current", "speed", "level");
+    private static final List<String> TAG_KINDS = List.of("temperature", "pressure", "current", "speed", "level");
 
     private PlantDay() {}
 
     /** Writes {@code seconds} seconds of data. */
-    static void write(String url, int begin, int seconds) {
-        try (KanbanStore store = TraceBenchmark.open(url)) {
+    static void write(String url, int startEpochSecond, int seconds) {
+        try (KanbanStore store = TraceBenchmark.openStore(url)) {
             // Reading n comes from PLC n % 50, in second n / 50. The PLCs send one millisecond apart.
             for (int n = 0; n < 50 * seconds; n++) {
-                Instant time = Instant.ofEpochSecond(begin + n / 50).plusMillis(n % 50);
+                Instant time = Instant.ofEpochSecond(startEpochSecond + n / 50).plusMillis(n % 50);
                 Trail trail = Trail.first(
                         KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), "plcs", 1, time.toEpochMilli() * 1_000);
                 store.write(List.of(PressDay.output(trail, reading(n % 50 + 1, n / 50, time))));
                 store.write(Stream.of("limits", "history")
-                        .map(next -> PressDay.receipt(trail, next))
+                        .map(receiver -> PressDay.receipt(trail, receiver))
                         .toList());
                 // Flush after every 10 s of data, as the kanban-replicator does.
                 if (n % 500 == 499) {
@@ -50,14 +50,14 @@ final class PlantDay {
      * sent only once a minute.
      */
     private static Map<String, Object> reading(int plc, int second, Instant time) {
-        boolean partial = second % 60 > 0;
+        boolean isPartial = second % 60 > 0;
         Map<String, Object> tags = new LinkedHashMap<>();
-        for (int register = 0; register < 100; register += partial ? 10 : 1) {
+        for (int register = 0; register < 100; register += isPartial ? 10 : 1) {
             long wave = register % 10 == 0 ? Math.round(60 * Math.sin(second / 8.0 + plc + register)) : 0;
             // Each kind has 20 tags, such as "pressure7". A value is an arbitrary base from 30 to 50, plus a sine wave
             // if it changes.
             tags.put(
-                    KINDS.get(register / 20) + (register % 20 + 1),
+                    TAG_KINDS.get(register / 20) + (register % 20 + 1),
                     (300 + (plc * 37 + register * 11) % 200 + wave) / 10.0);
         }
         if (second % 3_600 == 1_234) {
@@ -77,7 +77,7 @@ final class PlantDay {
                         "faults",
                         Map.of(),
                         "partial",
-                        partial));
+                        isPartial));
         return tags;
     }
 }

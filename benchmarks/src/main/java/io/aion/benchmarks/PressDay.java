@@ -27,18 +27,18 @@ import java.util.Map;
  */
 final class PressDay {
 
-    private static final int BATCH = 2_000;
+    private static final int BATCH_SIZE = 2_000;
     private static final List<String> RULES = List.of("per-10s", "too-high", "silent");
 
     private PressDay() {}
 
     /** Writes the given number of readings. */
-    static void write(String url, int begin, int readings) {
-        try (KanbanStore store = TraceBenchmark.open(url)) {
+    static void write(String url, int startEpochSecond, int readingCount) {
+        try (KanbanStore store = TraceBenchmark.openStore(url)) {
             List<KanbanDocument> batch = new ArrayList<>();
-            for (int n = 0; n < readings; n++) {
-                add(Instant.ofEpochSecond(begin).plusMillis(100L * n), n, batch);
-                if (batch.size() >= BATCH || n == readings - 1) {
+            for (int n = 0; n < readingCount; n++) {
+                addReading(Instant.ofEpochSecond(startEpochSecond).plusMillis(100L * n), n, batch);
+                if (batch.size() >= BATCH_SIZE || n == readingCount - 1) {
                     store.write(batch);
                     store.flush();
                     batch.clear();
@@ -48,21 +48,21 @@ final class PressDay {
     }
 
     /** Adds the documents of one reading. The pressure exceeds its limit for part of each hour. */
-    private static void add(Instant time, int n, List<KanbanDocument> batch) {
+    private static void addReading(Instant time, int index, List<KanbanDocument> batch) {
         // The sine has a period of 36,000 readings, or one hour. 80 raw units are one bar.
-        long raw = 80 * Math.round(175 + 70 * Math.sin(n / 5_730.0));
-        long sent = time.toEpochMilli() * 1_000;
-        Trail reading = Trail.first(KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), "press", 1, sent);
-        Trail inBar = childTrail(reading, "to-bar");
-        batch.add(output(reading, Map.of("raw", raw, "strokes", n / 20)));
-        batch.add(output(inBar, Map.of("raw", raw, "strokes", n / 20, "bar", raw / 80 - 62.5)));
-        RULES.forEach(rule -> batch.add(receipt(inBar, rule)));
+        long raw = 80 * Math.round(175 + 70 * Math.sin(index / 5_730.0));
+        long sentMicros = time.toEpochMilli() * 1_000;
+        Trail reading = Trail.first(KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), "press", 1, sentMicros);
+        Trail converted = childTrail(reading, "to-bar");
+        batch.add(output(reading, Map.of("raw", raw, "strokes", index / 20)));
+        batch.add(output(converted, Map.of("raw", raw, "strokes", index / 20, "bar", raw / 80 - 62.5)));
+        RULES.forEach(rule -> batch.add(receipt(converted, rule)));
     }
 
     static KanbanDocument receipt(Trail parent, String service) {
-        Trail handled = childTrail(parent, service);
-        BasicProperties properties = TrailHeaders.write(handled, Receipt.CONTENT_TYPE);
-        return document(handled, properties, Names.receiptKey(1), Receipt.write(List.of(handled)));
+        Trail receiptTrail = childTrail(parent, service);
+        BasicProperties properties = TrailHeaders.write(receiptTrail, Receipt.CONTENT_TYPE);
+        return document(receiptTrail, properties, Names.receiptKey(1), Receipt.write(List.of(receiptTrail)));
     }
 
     /**
@@ -71,8 +71,8 @@ final class PressDay {
      */
     private static Trail childTrail(Trail parent, String service) {
         String id = KanbanId.derived(parent.id(), service, 1, 0);
-        long at = parent.sent();
-        return new Trail(id, parent.flow(), List.of(parent.id()), service, 1, at + 3_000, at + 2_000, at + 2_100, "");
+        long parentSentMicros = parent.sent();
+        return new Trail(id, parent.flow(), List.of(parent.id()), service, 1, parentSentMicros + 3_000, parentSentMicros + 2_000, parentSentMicros + 2_100, "");
     }
 
     static KanbanDocument output(Trail trail, Map<String, Object> metadata) {
@@ -83,8 +83,8 @@ final class PressDay {
                 KanbanCodec.toJson(Kanban.of(metadata)));
     }
 
-    private static KanbanDocument document(Trail trail, BasicProperties properties, String key, byte[] body) {
-        LogEntry entry = new LogEntry(0, 0, properties, Names.after(trail.service()), key, body);
+    private static KanbanDocument document(Trail trail, BasicProperties properties, String routingKey, byte[] body) {
+        LogEntry entry = new LogEntry(0, 0, properties, Names.after(trail.service()), routingKey, body);
         return KanbanDocument.of(entry, trail.sent()).getFirst();
     }
 }

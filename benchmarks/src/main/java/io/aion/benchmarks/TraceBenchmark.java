@@ -33,70 +33,70 @@ import org.bson.Document;
  */
 final class TraceBenchmark {
 
-    private static final int HOPS = 6;
-    private static final int BATCH = 600;
-    private static final int REPORT_SECONDS = 15;
-    private static final long START = Instant.parse("2026-01-01T00:00:00Z").getEpochSecond() * 1_000_000;
+    private static final int HOPS_PER_FLOW = 6;
+    private static final int BATCH_SIZE = 600;
+    private static final int REPORT_INTERVAL_SECONDS = 15;
+    private static final long START_MICROS = Instant.parse("2026-01-01T00:00:00Z").getEpochSecond() * 1_000_000;
 
-    private final String url;
-    private final int flows;
+    private final String databaseUrl;
+    private final int flowCount;
     private final Random random = new Random(1);
 
-    TraceBenchmark(String url, int kanban) {
-        this.url = url;
-        this.flows = kanban / HOPS;
+    TraceBenchmark(String databaseUrl, int kanbanCount) {
+        this.databaseUrl = databaseUrl;
+        this.flowCount = kanbanCount / HOPS_PER_FLOW;
     }
 
     /** Opens the store, with timeouts that allow for a database that scans all documents for one trace. */
-    static KanbanStore open(String url) {
-        return new KanbanStore(StoreDatabase.connect(url, Duration.ofMinutes(2)), Duration.ofSeconds(90), 8 << 20);
+    static KanbanStore openStore(String databaseUrl) {
+        return new KanbanStore(StoreDatabase.connect(databaseUrl, Duration.ofMinutes(2)), Duration.ofSeconds(90), 8 << 20);
     }
 
     /**
      * Runs the benchmark and prints one table row.
      *
-     * @param restart the command that puts the store into its cold state
+     * @param restartCommand the command that puts the store into its cold state
      */
-    void run(String label, int traces, int restarts, List<String> restart) throws Exception {
-        double perSecond = fill();
-        Histogram cold = histogram();
-        int coldTraces = Math.min(20, traces);
-        for (int i = 0; i < restarts; i++) {
-            restart(restart);
-            try (KanbanStore store = open(url)) {
+    void run(String label, int traceCount, int restartCount, List<String> restartCommand) throws Exception {
+        double writesPerSecond = fillStore();
+        Histogram cold = newHistogram();
+        int coldTraces = Math.min(20, traceCount);
+        for (int i = 0; i < restartCount; i++) {
+            restart(restartCommand);
+            try (KanbanStore store = openStore(databaseUrl)) {
                 // Connect first, so that connecting is not measured.
                 store.size();
-                trace(store, coldTraces, cold);
+                measureTraces(store, coldTraces, cold);
             }
         }
-        Histogram warm = histogram();
-        LogSize extent;
-        try (KanbanStore store = open(url)) {
-            extent = store.size();
+        Histogram warm = newHistogram();
+        LogSize logSize;
+        try (KanbanStore store = openStore(databaseUrl)) {
+            logSize = store.size();
             // Warm up, and discard these times.
-            trace(store, Math.min(300, traces), histogram());
-            trace(store, traces, warm);
+            measureTraces(store, Math.min(300, traceCount), newHistogram());
+            measureTraces(store, traceCount, warm);
         }
         System.out.printf(
                 Locale.ROOT,
                 "| %s | %,d | %.0f B | %.0f /s | %s (%d) | %s (%d) | %s |%n",
                 label,
-                flows * HOPS,
-                (double) extent.bytes() / extent.kanban(),
-                perSecond,
-                millis(cold),
+                flowCount * HOPS_PER_FLOW,
+                (double) logSize.bytes() / logSize.kanban(),
+                writesPerSecond,
+                formatMillis(cold),
                 cold.getTotalCount(),
-                millis(warm),
+                formatMillis(warm),
                 warm.getTotalCount(),
-                explain());
+                describeQueryPlan());
     }
 
-    private static Histogram histogram() {
+    private static Histogram newHistogram() {
         return new Histogram(Duration.ofMinutes(5).toNanos(), 3);
     }
 
     /** Formats the median, the 99th percentile and the maximum. */
-    private static String millis(Histogram times) {
+    private static String formatMillis(Histogram times) {
         return String.format(
                 Locale.ROOT,
                 "%.2f / %.1f / %.0f ms",
@@ -105,15 +105,15 @@ final class TraceBenchmark {
                 times.getMaxValue() / 1e6);
     }
 
-    private void trace(KanbanStore store, int times, Histogram histogram) {
+    private void measureTraces(KanbanStore store, int count, Histogram histogram) {
         KanbanLog log = new KanbanLog(store, Clock.systemUTC());
-        for (int i = 0; i < times; i++) {
-            String flow = id(random.nextInt(flows), 0);
+        for (int i = 0; i < count; i++) {
+            String flow = kanbanId(random.nextInt(flowCount), 0);
             long start = System.nanoTime();
             int hops = log.trace(flow).orElseThrow().hops().size();
             histogram.recordValue(System.nanoTime() - start);
-            if (hops != HOPS) {
-                throw new IllegalStateException("the trace of " + flow + " has " + hops + " hops instead of " + HOPS);
+            if (hops != HOPS_PER_FLOW) {
+                throw new IllegalStateException("the trace of " + flow + " has " + hops + " hops instead of " + HOPS_PER_FLOW);
             }
         }
     }
@@ -133,56 +133,56 @@ final class TraceBenchmark {
      * Returns a label for the table: whether the query behind a trace uses an index, scans all documents, or has no
      * plan that the server reports.
      */
-    private String explain() {
-        try (MongoClient client = MongoClients.create(url)) {
+    private String describeQueryPlan() {
+        try (MongoClient client = MongoClients.create(databaseUrl)) {
             Document find = new Document("find", "bucketHeaders").append("filter", new Document("flows", 0L));
-            String answer = client.getDatabase(url.substring(url.lastIndexOf('/') + 1))
+            String plan = client.getDatabase(databaseUrl.substring(databaseUrl.lastIndexOf('/') + 1))
                     .runCommand(new Document("explain", find).append("verbosity", "queryPlanner"))
                     .toJson();
-            return answer.contains("IXSCAN") ? "index" : answer.contains("COLLSCAN") ? "all documents" : "says nothing";
+            return plan.contains("IXSCAN") ? "index" : plan.contains("COLLSCAN") ? "all documents" : "says nothing";
         } catch (RuntimeException e) {
             return "not supported";
         }
     }
 
     /** Writes all flows to the store, and returns the kanban written per second. */
-    private double fill() {
+    private double fillStore() {
         long start = System.nanoTime();
         long lastReport = start;
-        try (KanbanStore store = open(url)) {
+        try (KanbanStore store = openStore(databaseUrl)) {
             store.prepare();
-            List<KanbanDocument> batch = new ArrayList<>(BATCH);
-            for (int flow = 0; flow < flows; flow++) {
-                for (int hop = 0; hop < HOPS; hop++) {
+            List<KanbanDocument> batch = new ArrayList<>(BATCH_SIZE);
+            for (int flow = 0; flow < flowCount; flow++) {
+                for (int hop = 0; hop < HOPS_PER_FLOW; hop++) {
                     batch.add(document(flow, hop));
                 }
-                if (batch.size() >= BATCH || flow == flows - 1) {
+                if (batch.size() >= BATCH_SIZE || flow == flowCount - 1) {
                     store.write(batch);
                     store.flush();
                     batch.clear();
                 }
                 if (System.nanoTime() - lastReport
-                        > Duration.ofSeconds(REPORT_SECONDS).toNanos()) {
+                        > Duration.ofSeconds(REPORT_INTERVAL_SECONDS).toNanos()) {
                     lastReport = System.nanoTime();
-                    System.err.printf("%,d of %,d kanban stored ...%n", (flow + 1) * HOPS, flows * HOPS);
+                    System.err.printf("%,d of %,d kanban stored ...%n", (flow + 1) * HOPS_PER_FLOW, flowCount * HOPS_PER_FLOW);
                 }
             }
         }
-        return flows * HOPS / ((System.nanoTime() - start) / 1e9);
+        return flowCount * HOPS_PER_FLOW / ((System.nanoTime() - start) / 1e9);
     }
 
     private static KanbanDocument document(int flow, int hop) {
         // The kanban are sent 1 ms apart. Each handler runs from 0.3 ms to 0.1 ms before its output is sent.
-        long sent = START + (long) (flow * HOPS + hop) * 1_000;
+        long sentMicros = START_MICROS + (long) (flow * HOPS_PER_FLOW + hop) * 1_000;
         Trail trail = new Trail(
-                id(flow, hop),
-                id(flow, 0),
-                hop == 0 ? List.of() : List.of(id(flow, hop - 1)),
+                kanbanId(flow, hop),
+                kanbanId(flow, 0),
+                hop == 0 ? List.of() : List.of(kanbanId(flow, hop - 1)),
                 "service-" + hop,
                 1,
-                sent,
-                hop == 0 ? 0 : sent - 300,
-                hop == 0 ? 0 : sent - 100,
+                sentMicros,
+                hop == 0 ? 0 : sentMicros - 300,
+                hop == 0 ? 0 : sentMicros - 100,
                 "");
         Kanban kanban = Kanban.of(Map.of("reading", flow % 1_000, "unit", "celsius", "label", "camera " + flow % 7));
         LogEntry entry = new LogEntry(
@@ -192,15 +192,15 @@ final class TraceBenchmark {
                 Names.after(trail.service()),
                 "default.1",
                 KanbanCodec.toJson(kanban));
-        return KanbanDocument.of(entry, sent).getFirst();
+        return KanbanDocument.of(entry, sentMicros).getFirst();
     }
 
     /**
      * Returns a realistic kanban id. A flow's first id is a version 7 UUID, which increases with time. Derived ids are
      * scattered.
      */
-    private static String id(int flow, int hop) {
-        long millis = START / 1_000 + (long) flow * HOPS;
+    private static String kanbanId(int flow, int hop) {
+        long millis = START_MICROS / 1_000 + (long) flow * HOPS_PER_FLOW;
         return hop == 0
                 ? String.format("%08x-%04x-7000-8000-%012x", millis >> 16, millis & 0xffff, flow * 7919L)
                 : KanbanId.derived("f" + flow, "s", 1, hop);

@@ -38,22 +38,22 @@ final class TwoDevices {
 
     private static final Clock CLOCK = Clock.systemUTC();
     /** The queue on edge-1 that holds kanban for the recorder on edge-2. */
-    static final String QUEUE = Names.deviceQueue("edge-2", "recorder", 1);
+    static final String RECORDER_QUEUE = Names.deviceQueue("edge-2", "recorder", 1);
 
     private TwoDevices() {}
 
     /** Returns the sockets of a device, which trust the other device. The two home folders must be siblings. */
-    private static TrustedSockets openSockets(Path home, String name, String other) throws IOException {
+    private static TrustedSockets openSockets(Path home, String name, String otherName) throws IOException {
         TrustedSockets sockets =
                 new TrustedSockets(home.resolve("devices"), () -> name, false, Duration.ofDays(30), CLOCK);
-        String key = DeviceKey.loadOrCreate(home.resolveSibling(other).resolve("devices"))
+        String otherKeyId = DeviceKey.loadOrCreate(home.resolveSibling(otherName).resolve("devices"))
                 .id();
-        sockets.devices().trust(other, key, name, Set.of(Permits.ALL));
+        sockets.devices().trust(otherName, otherKeyId, name, Set.of(Permits.ALL));
         return sockets;
     }
 
     /** Runs the sender on edge-1 until it is interrupted or killed. */
-    static void send(BrokerAddress broker, Path home, String address, int port)
+    static void runSender(BrokerAddress broker, Path home, String address, int port)
             throws IOException, InterruptedException {
         // Encrypted, with up to 64 kanban or 4 MiB unanswered. The durations are the connect timeout, the idle timeout
         // and the longest retry delay.
@@ -62,7 +62,7 @@ final class TwoDevices {
         try (TrustedSockets sockets = openSockets(home, "edge-1", "edge-2");
                 DeviceSenders senders = new DeviceSenders(
                         broker, sockets, settings, home, CacheSettings.NONE, CLOCK, new Transfers(), _ -> () -> {})) {
-            senders.update(file("""
+            senders.update(parseServices("""
                     devices: {edge-2: {addr: %s, aionPort: %d}}
                     microservices: {sensor: {nextService: {default: [{name: recorder, device: edge-2}]}}}
                     """.formatted(address, port)), "edge-1");
@@ -71,7 +71,7 @@ final class TwoDevices {
     }
 
     /** Runs the receiver on edge-2 until it is interrupted or killed. */
-    static void receive(BrokerAddress broker, Path home, String address, int port)
+    static void runReceiver(BrokerAddress broker, Path home, String address, int port)
             throws IOException, InterruptedException {
         // The arguments after the port: encryption is required, and the limits are 64 connections, 512 queues and 32
         // MiB unconfirmed. The rest are the greeting timeout, the idle timeout, the number of IDs kept to detect
@@ -88,7 +88,7 @@ final class TwoDevices {
                 1_000,
                 Duration.ofMillis(200),
                 0);
-        LocalDevice local = new LocalDevice("edge-2", file("microservices: {recorder: {}}"));
+        LocalDevice local = new LocalDevice("edge-2", parseServices("microservices: {recorder: {}}"));
         try (TrustedSockets sockets = openSockets(home, "edge-2", "edge-1");
                 DeviceReceiver receiver = new DeviceReceiver(
                         broker,
@@ -109,10 +109,10 @@ final class TwoDevices {
      * standard input ends.
      */
     static void runBoth(BrokerAddress broker, URI management, Path homes, int port) throws Exception {
-        Path first = homes.resolve("edge-1");
-        Path second = homes.resolve("edge-2");
+        Path senderHome = homes.resolve("edge-1");
+        Path receiverHome = homes.resolve("edge-2");
         // Create both keys now, or the two devices would race to create them.
-        openSockets(first, "edge-1", "edge-2").close();
+        openSockets(senderHome, "edge-1", "edge-2").close();
         String services = """
                 devices: {edge-2: {addr: 127.0.0.1}}
                 microservices:
@@ -120,26 +120,26 @@ final class TwoDevices {
                   recorder: {startup: yes, always: yes}
                 """;
         try (BenchmarkVirtualHost host = BenchmarkVirtualHost.create(management, broker, "two-devices", services)) {
-            List<Thread> parts = List.of(
-                    start(() -> receive(host.broker(), second, "127.0.0.1", port)),
-                    start(() -> send(host.broker(), first, "127.0.0.1", port)),
-                    start(() -> DeviceKanban.printArrivals(host.broker())));
+            List<Thread> threads = List.of(
+                    startThread(() -> runReceiver(host.broker(), receiverHome, "127.0.0.1", port)),
+                    startThread(() -> runSender(host.broker(), senderHome, "127.0.0.1", port)),
+                    startThread(() -> DeviceKanban.printArrivals(host.broker())));
             DeviceKanban.sendFiles(host.broker());
-            for (Thread part : parts) {
-                part.interrupt();
-                part.join();
+            for (Thread thread : threads) {
+                thread.interrupt();
+                thread.join();
             }
         }
     }
 
-    private interface UntilInterrupted {
+    private interface InterruptibleTask {
         void run() throws IOException, InterruptedException;
     }
 
-    private static Thread start(UntilInterrupted part) {
+    private static Thread startThread(InterruptibleTask task) {
         return Thread.ofPlatform().daemon().start(() -> {
             try {
-                part.run();
+                task.run();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (InterruptedException e) {
@@ -148,18 +148,18 @@ final class TwoDevices {
         });
     }
 
-    private static ServicesFile file(String yaml) {
+    private static ServicesFile parseServices(String yaml) {
         return ServicesParser.parse(yaml.getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
     }
 
     /** Declares the queues that either device needs. */
-    static void declare(ConnectionFactory factory) throws Exception {
+    static void declareQueues(ConnectionFactory factory) throws Exception {
         try (Connection connection = factory.newConnection();
                 Channel channel = connection.createChannel()) {
             for (String queue :
-                    List.of(QUEUE, Names.deviceQueue("edge-2"), Names.beforeQueue("recorder", 1), Names.LOG)) {
+                    List.of(RECORDER_QUEUE, Names.deviceQueue("edge-2"), Names.beforeQueue("recorder", 1), Names.LOG)) {
                 channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
             }
             channel.exchangeDeclare(Names.before("recorder"), "direct", true);

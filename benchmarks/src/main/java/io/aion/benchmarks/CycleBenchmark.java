@@ -12,24 +12,24 @@ import java.util.concurrent.locks.LockSupport;
  * each hop, prints its position in the chain and its latency in microseconds. The first hop is measured from the
  * kanban's due time, so any delay of the sender counts as latency.
  */
-final class Cycles {
+final class CycleBenchmark {
 
-    private static final int BYTES = 256;
-    private static final int IN_FLIGHT = 32;
+    private static final int MESSAGE_BYTES = 256;
+    private static final int MAX_IN_FLIGHT = 32;
     private static final int TIMEOUT_SECONDS = 60;
 
     private final Duration cycle;
-    private final int warmUp;
+    private final int warmUpCount;
     /** {@code times[0][i]} is when kanban i was due, and {@code times[hop][i]} is when that hop's handler got it. */
     private final long[][] times;
 
-    private final CountDownLatch handled;
+    private final CountDownLatch pendingHops;
 
-    private Cycles(Duration cycle, int count, int warmUp, int hops) {
-        this.warmUp = warmUp;
+    private CycleBenchmark(Duration cycle, int count, int warmUpCount, int hops) {
+        this.warmUpCount = warmUpCount;
         this.cycle = cycle;
         times = new long[hops + 1][count];
-        handled = new CountDownLatch(hops * count);
+        pendingHops = new CountDownLatch(hops * count);
     }
 
     /**
@@ -38,62 +38,62 @@ final class Cycles {
      * @param variant {@code default} for an ordinary receiver, {@code fast} for a receiver with {@code fast: yes},
      *     {@code chain} for two fast receivers in a row, {@code bare} for the plain RabbitMQ client with a log stream,
      *     or {@code unlogged} for that client without the stream
-     * @param warmUp how many of the {@code count} kanban are for warming up; they are printed too
+     * @param warmUpCount how many of the {@code count} kanban are for warming up; they are printed too
      */
-    static void run(BrokerAddress broker, String variant, Duration cycle, int count, int warmUp) throws Exception {
-        Cycles cycles = new Cycles(cycle, count, warmUp, variant.equals("chain") ? 2 : 1);
+    static void run(BrokerAddress broker, String variant, Duration cycle, int count, int warmUpCount) throws Exception {
+        CycleBenchmark benchmark = new CycleBenchmark(cycle, count, warmUpCount, variant.equals("chain") ? 2 : 1);
         switch (variant) {
-            case "fast" -> cycles.measure(AionPair.inCycle(broker, "bench-e", "bench-f", cycle));
-            case "default" -> cycles.measure(AionPair.inCycle(broker, "bench-a", "bench-b", cycle));
+            case "fast" -> benchmark.measure(AionPair.withCycle(broker, "bench-e", "bench-f", cycle));
+            case "default" -> benchmark.measure(AionPair.withCycle(broker, "bench-a", "bench-b", cycle));
             case "bare", "unlogged" ->
-                cycles.measure(new BarePair(
-                        broker.connections(), "cycle", IN_FLIGHT, IN_FLIGHT, variant.equals("bare"), "classic"));
+                benchmark.measure(new BarePair(
+                        broker.connections(), "cycle", MAX_IN_FLIGHT, MAX_IN_FLIGHT, variant.equals("bare"), "classic"));
             case "chain" -> {
-                try (MicroserviceClient middle = AionPair.client(broker, "bench-h", IN_FLIGHT, cycle)) {
+                try (MicroserviceClient middle = AionPair.connect(broker, "bench-h", MAX_IN_FLIGHT, cycle)) {
                     middle.receive(work -> {
                         if (work.kanban().metadata().get("tag") instanceof Number tag) {
-                            cycles.recordArrival(1, tag.longValue());
+                            benchmark.recordArrival(1, tag.longValue());
                         }
                         work.finish(work.kanban());
                     });
-                    cycles.measure(AionPair.inCycle(broker, "bench-g", "bench-f", cycle));
+                    benchmark.measure(AionPair.withCycle(broker, "bench-g", "bench-f", cycle));
                 }
             }
             default -> throw new IllegalArgumentException("no way is called " + variant);
         }
-        cycles.print();
+        benchmark.print();
     }
 
-    private void measure(Pair pair) throws Exception {
+    private void measure(ClientPair pair) throws Exception {
         try (pair) {
             pair.receive(tag -> recordArrival(times.length - 1, tag));
-            long due = System.nanoTime();
+            long dueNanos = System.nanoTime();
             for (int i = 0; i < times[0].length; i++) {
-                if (i == warmUp) {
+                if (i == warmUpCount) {
                     // Drain the warm-up, so that the measured kanban don't queue behind it.
-                    long remaining = (long) (times.length - 1) * (times[0].length - warmUp);
+                    long measuredHops = (long) (times.length - 1) * (times[0].length - warmUpCount);
                     BoundedWait.until(
-                            () -> handled.getCount() <= remaining,
+                            () -> pendingHops.getCount() <= measuredHops,
                             Duration.ofSeconds(TIMEOUT_SECONDS),
                             "the warm-up is handled");
-                    due = System.nanoTime();
+                    dueNanos = System.nanoTime();
                 }
-                due += cycle.toNanos();
-                while (System.nanoTime() < due) {
-                    LockSupport.parkNanos(due - System.nanoTime());
+                dueNanos += cycle.toNanos();
+                while (System.nanoTime() < dueNanos) {
+                    LockSupport.parkNanos(dueNanos - System.nanoTime());
                 }
-                times[0][i] = due;
-                pair.send(i, BYTES);
+                times[0][i] = dueNanos;
+                pair.send(i, MESSAGE_BYTES);
             }
-            if (!handled.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException(handled.getCount() + " hops have not ended");
+            if (!pendingHops.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IllegalStateException(pendingHops.getCount() + " hops have not ended");
             }
         }
     }
 
     private void recordArrival(int hop, long tag) {
         times[hop][(int) tag] = System.nanoTime();
-        handled.countDown();
+        pendingHops.countDown();
     }
 
     private void print() {

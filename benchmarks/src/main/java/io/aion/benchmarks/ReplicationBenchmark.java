@@ -21,30 +21,30 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Measures how fast kanban-replicator copies the kanban log from a prefilled RabbitMQ stream into a database. */
-final class Replication {
+final class ReplicationBenchmark {
 
     private static final String STREAM = "own.log";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final ConnectionFactory factory;
     private final BrokerAddress broker;
-    private final String url;
+    private final String databaseUrl;
 
-    Replication(ConnectionFactory factory, BrokerAddress broker, String url) {
+    ReplicationBenchmark(ConnectionFactory factory, BrokerAddress broker, String databaseUrl) {
         this.factory = factory;
         this.broker = broker;
-        this.url = url;
+        this.databaseUrl = databaseUrl;
     }
 
     /**
      * Runs the benchmark and prints one table row.
      *
      * @param label the database's name in the row
-     * @param kanban the number of kanban to copy
-     * @param bytes the size of each kanban
+     * @param kanbanCount the number of kanban to copy
+     * @param kanbanBytes the size of each kanban
      */
-    void run(String label, int kanban, int bytes) throws Exception {
-        System.err.println("replicator: " + kanban + " kanban of " + bytes + " B into " + label + " ...");
+    void run(String label, int kanbanCount, int kanbanBytes) throws Exception {
+        System.err.println("replicator: " + kanbanCount + " kanban of " + kanbanBytes + " B into " + label + " ...");
         // The same settings as the replicator's defaults.
         LogReaderSettings settings = new LogReaderSettings(
                 STREAM,
@@ -64,9 +64,9 @@ final class Replication {
                 Channel channel = connection.createChannel()) {
             channel.queueDelete(STREAM);
             channel.queueDeclare(STREAM, true, false, false, Map.of("x-queue-type", "stream"));
-            publish(channel, kanban, bytes);
+            publish(channel, kanbanCount, kanbanBytes);
             long start = System.nanoTime();
-            try (KanbanStore store = TraceBenchmark.open(url + "-" + bytes);
+            try (KanbanStore store = TraceBenchmark.openStore(databaseUrl + "-" + kanbanBytes);
                     Replicator replicator = new Replicator(
                             STREAM,
                             new LogReader(broker, "replicator", settings),
@@ -75,21 +75,21 @@ final class Replication {
                             _ -> {},
                             Clock.systemUTC())) {
                 replicator.start();
-                BoundedWait.until(() -> progress.read() >= kanban, TIMEOUT, kanban + " kanban are in " + label);
+                BoundedWait.until(() -> progress.read() >= kanbanCount, TIMEOUT, kanbanCount + " kanban are in " + label);
                 store.flush();
                 double seconds = (System.nanoTime() - start) / 1e9;
-                System.out.printf("| %s | %,d | %d B | %.0f /s |%n", label, kanban, bytes, kanban / seconds);
+                System.out.printf("| %s | %,d | %d B | %.0f /s |%n", label, kanbanCount, kanbanBytes, kanbanCount / seconds);
             } finally {
                 channel.queueDelete(STREAM);
             }
         }
     }
 
-    private static void publish(Channel channel, int count, int bytes) throws Exception {
+    private static void publish(Channel channel, int count, int kanbanBytes) throws Exception {
         Clock clock = Clock.systemUTC();
         channel.confirmSelect();
         // The rest of the kanban takes about 190 bytes.
-        String padding = "x".repeat(Math.max(0, bytes - 190));
+        String padding = "x".repeat(Math.max(0, kanbanBytes - 190));
         for (int i = 1; i <= count; i++) {
             Trail trail = Trail.first(KanbanId.first(clock), "sensor", 1, Micros.now(clock));
             channel.basicPublish(

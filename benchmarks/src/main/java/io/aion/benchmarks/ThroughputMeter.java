@@ -4,26 +4,26 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures the throughput from sender to handler, limited only by the number of messages in flight. */
-final class RateRun {
+final class ThroughputMeter {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
-    private final AtomicLong received = new AtomicLong();
-    private long tag;
+    private final AtomicLong receivedCount = new AtomicLong();
+    private long lastTag;
 
-    void attach(Pair pair) throws Exception {
-        pair.receive(ignored -> received.incrementAndGet());
+    void attach(ClientPair pair) throws Exception {
+        pair.receive(ignored -> receivedCount.incrementAndGet());
     }
 
     /** Runs one round and returns the messages per second, timed until the last one is handled. */
-    double perSecond(Pair pair, int count, int bytes) throws Exception {
-        long before = received.get();
+    double measureRound(ClientPair pair, int count, int bytes) throws Exception {
+        long receivedBefore = receivedCount.get();
         long start = System.nanoTime();
         for (int i = 0; i < count; i++) {
-            pair.send(++tag, bytes);
+            pair.send(++lastTag, bytes);
         }
         pair.awaitConfirms();
-        BoundedWait.until(() -> received.get() - before >= count, TIMEOUT, "all " + count + " messages are handled");
+        BoundedWait.until(() -> receivedCount.get() - receivedBefore >= count, TIMEOUT, "all " + count + " messages are handled");
         return count / ((System.nanoTime() - start) / 1e9);
     }
 }

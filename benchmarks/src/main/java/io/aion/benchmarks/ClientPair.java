@@ -6,7 +6,7 @@ import java.util.function.LongConsumer;
  * A sender and a receiver connected through RabbitMQ. They use AION's client, its gRPC API, or the bare RabbitMQ
  * client.
  */
-interface Pair extends AutoCloseable {
+interface ClientPair extends AutoCloseable {
 
     /** Returns the name used in the result tables. */
     String name();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The values of one metric across the rounds of a run. */
-final class Figures {
+final class MetricSamples {
 
     private final List<Double> values = new ArrayList<>();
 
@@ -22,8 +22,8 @@ final class Figures {
     }
 
     /** Returns the ratio to another metric for each round, which cancels out drift that affects both. */
-    Figures dividedBy(Figures other) {
-        Figures ratio = new Figures();
+    MetricSamples dividedBy(MetricSamples other) {
+        MetricSamples ratio = new MetricSamples();
         for (int i = 0; i < values.size(); i++) {
             ratio.add(values.get(i) / other.values.get(i));
         }
@@ -31,7 +31,7 @@ final class Figures {
     }
 
     /** Formats the values as {@code median (minimum to maximum)}. */
-    String text(String format) {
+    String summary(String format) {
         return String.format(
                 Locale.ROOT,
                 format + " (" + format + " to " + format + ")",
