@@ -21,26 +21,26 @@ final class ClientMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        readerCounter(registry, "handled", "handled and acknowledged", ReaderStats::handled);
-        readerCounter(registry, "given.up", "given up, now in dead", ReaderStats::parked);
-        readerCounter(registry, "copies", "known copies, not handled again", ReaderStats::duplicates);
+        registerReaderCounter(registry, "handled", "handled and acknowledged", ReaderStats::handled);
+        registerReaderCounter(registry, "given.up", "given up, now in dead", ReaderStats::parked);
+        registerReaderCounter(registry, "copies", "known copies, not handled again", ReaderStats::duplicates);
         Gauge.builder(PREFIX + "in.hand", client, source -> readerValue(source, ReaderStats::inHand))
                 .description("received and not settled")
                 .register(registry);
-        senderCounter(registry, "sent", "confirmed by RabbitMQ", SenderStats::confirmed);
-        senderCounter(
+        registerSenderCounter(registry, "sent", "confirmed by RabbitMQ", SenderStats::confirmed);
+        registerSenderCounter(
                 registry, "refused.by.full.queue", "to be sent again, because a queue was full", SenderStats::nacked);
     }
 
-    private void readerCounter(MeterRegistry registry, String name, String help, ToDoubleFunction<ReaderStats> count) {
+    private void registerReaderCounter(MeterRegistry registry, String name, String description, ToDoubleFunction<ReaderStats> count) {
         FunctionCounter.builder(PREFIX + name, client, source -> readerValue(source, count))
-                .description(help)
+                .description(description)
                 .register(registry);
     }
 
-    private void senderCounter(MeterRegistry registry, String name, String help, ToDoubleFunction<SenderStats> count) {
+    private void registerSenderCounter(MeterRegistry registry, String name, String description, ToDoubleFunction<SenderStats> count) {
         FunctionCounter.builder(PREFIX + name, client, source -> count.applyAsDouble(source.sent()))
-                .description(help)
+                .description(description)
                 .register(registry);
     }
 

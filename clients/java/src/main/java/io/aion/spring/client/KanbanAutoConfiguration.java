@@ -37,32 +37,32 @@ import org.springframework.util.StringUtils;
 @EnableConfigurationProperties(MicroserviceProperties.class)
 public class KanbanAutoConfiguration {
 
-    static final String CLIENT = "microserviceClient";
+    static final String CLIENT_BEAN_NAME = "microserviceClient";
 
     /** A placeholder address that marks an application as running without AION. */
-    private static final String NO_BROKER = "amqp://without-aion.invalid";
+    private static final String NO_BROKER_URL = "amqp://without-aion.invalid";
 
-    private static final String HEALTH_OF_BOOT_4 = "org.springframework.boot.health.contributor.HealthIndicator";
+    private static final String BOOT_4_HEALTH_INDICATOR = "org.springframework.boot.health.contributor.HealthIndicator";
     /** The maximum number of outgoing kanban that are kept in memory, for a test to inspect, when AION is absent. */
-    private static final int MAX_UNSENT = 1_000;
+    private static final int MAX_UNSENT_KANBAN = 1_000;
 
     @Bean
-    static Listeners kanbanListeners(ConfigurableListableBeanFactory beans) {
-        return new Listeners(beans);
+    static ListenerDetector kanbanListeners(ConfigurableListableBeanFactory beans) {
+        return new ListenerDetector(beans);
     }
 
     @Bean
     @ConditionalOnMissingBean
     InstanceEnvironment instanceEnvironment(ConfigurableEnvironment environment) {
-        boolean test = InstanceProperties.isTest();
-        boolean live = !test || environment.getProperty("aion.microservice.connect-in-tests", Boolean.class, false);
-        PropertyResolver properties = live ? environment : InstanceProperties.forTest(environment);
+        boolean isTest = TestIsolation.isRunningInTest();
+        boolean useAllProperties = !isTest || environment.getProperty("aion.microservice.connect-in-tests", Boolean.class, false);
+        PropertyResolver properties = useAllProperties ? environment : TestIsolation.propertiesForTest(environment);
         if (!StringUtils.hasText(properties.getProperty("AION_AMQP_URL"))) {
             String home = Path.of(System.getProperty("java.io.tmpdir"), "aion").toString();
             return InstanceEnvironment.of(
-                    Map.of("AION_AMQP_URL", NO_BROKER, "SERVICE_NAME", "test", "AION_HOME", home));
+                    Map.of("AION_AMQP_URL", NO_BROKER_URL, "SERVICE_NAME", "test", "AION_HOME", home));
         }
-        if (!test) {
+        if (!isTest) {
             MicroserviceClient.endAtSecondSignal();
         }
         // Strip single quotes: Spring keeps the shell quoting when it imports variables from an aion.env file.
@@ -70,7 +70,7 @@ public class KanbanAutoConfiguration {
     }
 
     static boolean isWithoutAion(InstanceEnvironment environment) {
-        return environment.broker().uri().equals(NO_BROKER);
+        return environment.broker().uri().equals(NO_BROKER_URL);
     }
 
     /** Creates the hook that adds Jackson, tracing and transactions to the client's {@code send}. */
@@ -79,19 +79,19 @@ public class KanbanAutoConfiguration {
         return new SpringSendHook(
                 new MetadataMapper(beans),
                 new KanbanObservations(beans),
-                isWithoutAion(environment) ? new LinkedBlockingQueue<>(MAX_UNSENT) : null);
+                isWithoutAion(environment) ? new LinkedBlockingQueue<>(MAX_UNSENT_KANBAN) : null);
     }
 
     @Bean
-    KanbanTester kanbanTester(Listeners listeners, SpringSendHook sending) {
+    KanbanTester kanbanTester(ListenerDetector listeners, SpringSendHook sending) {
         return new KanbanTester(listeners, sending);
     }
 
     /**
      * Creates the client. Spring closes it after the web server has stopped and the beans that use it are destroyed.
      */
-    @Bean(CLIENT)
-    @ConditionalOnMissingBean(name = CLIENT)
+    @Bean(CLIENT_BEAN_NAME)
+    @ConditionalOnMissingBean(name = CLIENT_BEAN_NAME)
     @Fallback
     MicroserviceClient microserviceClient(InstanceEnvironment environment, SpringSendHook sending) {
         return isWithoutAion(environment)
@@ -102,7 +102,7 @@ public class KanbanAutoConfiguration {
     @Bean
     MicroserviceLifecycle microserviceLifecycle(
             MicroserviceClient client,
-            Listeners listeners,
+            ListenerDetector listeners,
             MicroserviceProperties properties,
             ConfigurableApplicationContext context) {
         return new MicroserviceLifecycle(client, listeners, properties, context);
@@ -126,7 +126,7 @@ public class KanbanAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = HEALTH_OF_BOOT_4)
+    @ConditionalOnClass(name = BOOT_4_HEALTH_INDICATOR)
     static class KanbanHealth {
 
         @Bean
@@ -140,7 +140,7 @@ public class KanbanAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
-    @ConditionalOnMissingClass(HEALTH_OF_BOOT_4)
+    @ConditionalOnMissingClass(BOOT_4_HEALTH_INDICATOR)
     static class KanbanHealthOfBoot3 {
 
         @Bean

@@ -17,7 +17,7 @@ import org.springframework.util.function.SingletonSupplier;
 /** Connects the traces of kanban with the application's Micrometer observations. */
 final class KanbanObservations {
 
-    private static final String TRACEPARENT = "traceparent";
+    private static final String TRACEPARENT_HEADER = "traceparent";
 
     private final Supplier<ObservationRegistry> registry;
 
@@ -28,9 +28,9 @@ final class KanbanObservations {
     }
 
     /** Calls the handler in an observation that continues the kanban's trace. */
-    void receive(Work work, Handler handler) throws Exception {
+    void observeReceive(Work work, Handler handler) throws Exception {
         ReceiverContext<Work> context = new ReceiverContext<>((carrier, key) ->
-                key.equals(TRACEPARENT) ? TraceContext.of(carrier.trail()).traceparent() : null);
+                key.equals(TRACEPARENT_HEADER) ? TraceContext.of(carrier.trail()).traceparent() : null);
         context.setCarrier(work);
         Observation.createNotStarted("aion.microservice.listener", () -> context, registry.get())
                 .contextualName("kanban receive")
@@ -42,7 +42,7 @@ final class KanbanObservations {
      * Records a send span in the current trace, and returns the span's {@code traceparent}. Returns an empty string
      * outside a trace.
      */
-    String send() {
+    String observeSend() {
         // A span that was started directly on a Tracer has no observation, but Spring Boot puts its id into the MDC.
         if (registry.get().getCurrentObservation() == null && MDC.get("traceId") == null) {
             return "";
@@ -54,6 +54,6 @@ final class KanbanObservations {
                 .contextualName("kanban send")
                 .start()
                 .stop();
-        return headers.getOrDefault(TRACEPARENT, "");
+        return headers.getOrDefault(TRACEPARENT_HEADER, "");
     }
 }

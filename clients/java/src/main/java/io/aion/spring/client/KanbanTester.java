@@ -9,12 +9,12 @@ import java.util.List;
 /** A bean that lets a {@code @SpringBootTest} call the {@link KanbanListener} as AION does, without a server. */
 public final class KanbanTester {
 
-    private final Listeners listeners;
-    private final SpringSendHook sending;
+    private final ListenerDetector listeners;
+    private final SpringSendHook sendHook;
 
-    KanbanTester(Listeners listeners, SpringSendHook sending) {
+    KanbanTester(ListenerDetector listeners, SpringSendHook sendHook) {
         this.listeners = listeners;
-        this.sending = sending;
+        this.sendHook = sendHook;
     }
 
     /**
@@ -24,7 +24,7 @@ public final class KanbanTester {
      * @param input a {@link Kanban}, or its metadata as a map or an application object
      */
     public Handling hand(Object input) {
-        return Handling.of(sending.mapper().write(input)).by(listener());
+        return Handling.of(sendHook.mapper().toKanban(input)).by(listener());
     }
 
     /**
@@ -41,14 +41,14 @@ public final class KanbanTester {
      */
     public List<Kanban> sent() {
         List<Kanban> sent = new ArrayList<>();
-        if (sending.unsent() != null) {
-            sending.unsent().drainTo(sent);
+        if (sendHook.unsent() != null) {
+            sendHook.unsent().drainTo(sent);
         }
         return sent;
     }
 
     /** Converts a kanban's metadata in the same way as for a listener parameter of the given type. */
     public <T> T read(Kanban kanban, Class<T> type) {
-        return type.cast(sending.mapper().read(kanban.metadata(), type));
+        return type.cast(sendHook.mapper().read(kanban.metadata(), type));
     }
 }

@@ -47,88 +47,88 @@ import org.springframework.validation.annotation.ValidationAnnotationUtils;
 final class ListenerMethod implements Handler {
 
     /** The method's return value, and the output kanban converted from it. */
-    private record Encoded(@Nullable Object result, List<Kanban> outputs) {}
+    private record ConvertedResult(@Nullable Object result, List<Kanban> outputs) {}
 
     private final Object bean;
     private final Method method;
     private final MetadataMapper mapper;
     private final KanbanObservations observations;
     private final ReceiverSettings settings;
-    private final List<Function<Work, @Nullable Object>> parameters = new ArrayList<>();
-    private final MethodInterceptor encoder = this::encodeBeforeCommit;
+    private final List<Function<Work, @Nullable Object>> argumentResolvers = new ArrayList<>();
+    private final MethodInterceptor outputAdvice = this::convertBeforeCommit;
     /** Set while this handler invokes the method, to tell that apart from direct calls by the application. */
-    private final ThreadLocal<Encoded> call = new ThreadLocal<>();
+    private final ThreadLocal<ConvertedResult> currentCall = new ThreadLocal<>();
 
     /**
      * Validates the method and prepares its argument converters.
      *
      * @throws IllegalStateException if the method is not a valid listener; the message says how to fix it
      */
-    ListenerMethod(Object bean, Method declared, BeanFactory beans) {
+    ListenerMethod(Object bean, Method declaredMethod, BeanFactory beans) {
         this.bean = bean;
         // If the bean is an interface-based proxy, the target class's method can't be invoked on it.
-        method = AopUtils.selectInvocableMethod(declared, bean.getClass());
+        method = AopUtils.selectInvocableMethod(declaredMethod, bean.getClass());
         method.setAccessible(true);
         mapper = beans.getBean(SpringSendHook.class).mapper();
         observations = beans.getBean(SpringSendHook.class).observations();
         settings = beans.getBean(MicroserviceClient.class).settings();
-        for (MethodParameter parameter : new AnnotatedMethod(declared).getMethodParameters()) {
-            parameters.add(argumentResolver(parameter, beans));
+        for (MethodParameter parameter : new AnnotatedMethod(declaredMethod).getMethodParameters()) {
+            argumentResolvers.add(argumentResolver(parameter, beans));
         }
-        Class<?> result = declared.getReturnType();
-        if (result != void.class && !Iterable.class.isAssignableFrom(result) && !holdsMetadata(result)) {
-            throw new IllegalStateException("@KanbanListener " + name(method) + " returns " + result.getName()
+        Class<?> returnType = declaredMethod.getReturnType();
+        if (returnType != void.class && !Iterable.class.isAssignableFrom(returnType) && !canHoldMetadata(returnType)) {
+            throw new IllegalStateException("@KanbanListener " + qualifiedName(method) + " returns " + returnType.getName()
                     + "; it may return nothing, a record of yours, a Kanban, or an Iterable of them");
         }
         if (AopUtils.isAopProxy(bean)
-                && (AnnotatedElementUtils.hasAnnotation(declared, Async.class)
+                && (AnnotatedElementUtils.hasAnnotation(declaredMethod, Async.class)
                         || AnnotatedElementUtils.hasAnnotation(AopUtils.getTargetClass(bean), Async.class))) {
             throw new IllegalStateException(
-                    "@KanbanListener " + name(method) + " is @Async, so its kanban would be"
+                    "@KanbanListener " + qualifiedName(method) + " is @Async, so its kanban would be"
                             + " acknowledged before the work is done; remove @Async. For parallel work, use 'multiple' in services.yml");
         }
-        advise();
+        addOutputAdvice();
     }
 
     /**
-     * Adds {@link #encoder} to the bean's proxy, unless the proxy already has it. Each call repeats this step, because
+     * Adds {@link #outputAdvice} to the bean's proxy, unless the proxy already has it. Each call repeats this step, because
      * a scope such as {@code @RefreshScope} may have replaced the bean.
      */
-    private void advise() {
+    private void addOutputAdvice() {
         Object target = bean instanceof ScopedObject scoped ? scoped.getTargetObject() : bean;
-        if (target instanceof Advised proxy && !proxy.isFrozen() && proxy.indexOf(encoder) < 0) {
-            proxy.addAdvice(encoder);
+        if (target instanceof Advised proxy && !proxy.isFrozen() && proxy.indexOf(outputAdvice) < 0) {
+            proxy.addAdvice(outputAdvice);
         }
     }
 
-    static String name(Method method) {
+    static String qualifiedName(Method method) {
         return method.getDeclaringClass().getName() + "." + method.getName();
     }
 
     @Override
     public void handle(Work work) throws Exception {
-        observations.receive(work, this::invoke);
+        observations.observeReceive(work, this::invoke);
     }
 
     private void invoke(Work work) throws Exception {
         Object[] arguments =
-                parameters.stream().map(resolver -> resolver.apply(work)).toArray();
-        advise();
+                argumentResolvers.stream().map(resolver -> resolver.apply(work)).toArray();
+        addOutputAdvice();
         // A placeholder. If the bean is proxied, the output advice replaces it with the converted result.
-        call.set(new Encoded(null, List.of()));
+        currentCall.set(new ConvertedResult(null, List.of()));
         try {
             Object result = method.invoke(bean, arguments);
-            Encoded encoded = Objects.requireNonNull(call.get());
+            ConvertedResult converted = Objects.requireNonNull(currentCall.get());
             // Reuse the outputs that the advice converted, unless an aspect, such as a fallback, has replaced the
             // result.
-            (encoded.result() == result ? encoded.outputs() : outputs(result)).forEach(work::finish);
+            (converted.result() == result ? converted.outputs() : toOutputs(result)).forEach(work::finish);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error failure) {
                 throw failure;
             }
             throw e.getCause() instanceof Exception failure ? failure : e;
         } finally {
-            call.remove();
+            currentCall.remove();
         }
     }
 
@@ -136,29 +136,29 @@ final class ListenerMethod implements Handler {
      * Converts and checks the outputs. As the proxy's innermost advice, this method runs inside the listener's
      * transaction, so an invalid output causes a rollback.
      */
-    private @Nullable Object encodeBeforeCommit(MethodInvocation invocation) throws Throwable {
+    private @Nullable Object convertBeforeCommit(MethodInvocation invocation) throws Throwable {
         Object result = invocation.proceed();
-        if (call.get() != null && invocation.getMethod().equals(method)) {
-            if (SpringSendHook.TX_PRESENT && result != null) {
+        if (currentCall.get() != null && invocation.getMethod().equals(method)) {
+            if (SpringSendHook.SPRING_TX_PRESENT && result != null) {
                 SendAfterCommit.flushTransaction();
             }
-            List<Kanban> outputs = outputs(result);
+            List<Kanban> outputs = toOutputs(result);
             // Throws if an output is invalid.
             outputs.forEach(new KanbanOutputs(settings)::checked);
-            call.set(new Encoded(result, outputs));
+            currentCall.set(new ConvertedResult(result, outputs));
         }
         return result;
     }
 
-    private List<Kanban> outputs(@Nullable Object result) {
+    private List<Kanban> toOutputs(@Nullable Object result) {
         List<Kanban> outputs = new ArrayList<>(1);
         if (result != null) {
-            for (Object output : split(result)) {
+            for (Object output : splitIntoOutputs(result)) {
                 if (output == null || outputs.size() == settings.maxOutputs()) {
-                    throw new KanbanRefused("@KanbanListener " + name(method) + " returned "
+                    throw new KanbanRefused("@KanbanListener " + qualifiedName(method) + " returned "
                             + (output == null ? "a null among its" : "more than " + outputs.size()) + " outputs");
                 }
-                outputs.add(mapper.write(output));
+                outputs.add(mapper.toKanban(output));
             }
         }
         return outputs;
@@ -168,10 +168,10 @@ final class ListenerMethod implements Handler {
      * Splits a return value into outputs. Every Jackson node is an {@link Iterable}, but only an array node counts as
      * several outputs.
      */
-    private static Iterable<?> split(Object result) {
-        String type = result.getClass().getName();
-        boolean single = type.contains(".jackson.databind.node.") && !type.endsWith(".ArrayNode");
-        return result instanceof Iterable<?> several && !single ? several : Collections.singleton(result);
+    private static Iterable<?> splitIntoOutputs(Object result) {
+        String className = result.getClass().getName();
+        boolean isSingleJsonNode = className.contains(".jackson.databind.node.") && !className.endsWith(".ArrayNode");
+        return result instanceof Iterable<?> iterable && !isSingleJsonNode ? iterable : Collections.singleton(result);
     }
 
     /**
@@ -183,33 +183,33 @@ final class ListenerMethod implements Handler {
             return Work::kanban;
         } else if (parameter.getParameterType() == Work.class) {
             return this::wrapWork;
-        } else if (!holdsMetadata(parameter.getParameterType())
+        } else if (!canHoldMetadata(parameter.getParameterType())
                 || parameter.getParameterType().getName().startsWith("io.aion.kanban.")) {
-            throw new IllegalStateException("@KanbanListener " + name(method) + " has a parameter of type "
+            throw new IllegalStateException("@KanbanListener " + qualifiedName(method) + " has a parameter of type "
                     + parameter.getParameterType().getName() + "; it may have a record of yours, a Kanban and a Work");
         }
         Type type = GenericTypeResolver.resolveType(parameter.getGenericParameterType(), AopUtils.getTargetClass(bean));
         // A timer call has no metadata.
-        Function<Work, @Nullable Object> read =
+        Function<Work, @Nullable Object> readMetadata =
                 work -> work.timer().isEmpty() ? mapper.read(work.exactMetadata(), type) : null;
         for (Annotation annotation : parameter.getParameterAnnotations()) {
             Object[] groups = ValidationAnnotationUtils.determineValidationHints(annotation);
             if (groups != null) {
                 // If there are several validators, take the first suitable one. Spring MVC registers its own after the
                 // application's.
-                ObjectProvider<SmartValidator> all = beans.getBeanProvider(SmartValidator.class);
-                SmartValidator validator = all.getIfUnique(
-                        () -> all.stream()
+                ObjectProvider<SmartValidator> validators = beans.getBeanProvider(SmartValidator.class);
+                SmartValidator validator = validators.getIfUnique(
+                        () -> validators.stream()
                                 .filter(candidate -> candidate.supports(parameter.getParameterType()))
                                 .findFirst()
                                 .orElseThrow(
                                         () -> new IllegalStateException(
-                                                "@KanbanListener " + name(method)
+                                                "@KanbanListener " + qualifiedName(method)
                                                         + " validates its parameter, but there is no validator; add spring-boot-starter-validation")));
-                return read.andThen(value -> value == null ? null : validate(value, validator, groups));
+                return readMetadata.andThen(value -> value == null ? null : validate(value, validator, groups));
             }
         }
-        return read;
+        return readMetadata;
     }
 
     private static Object validate(Object value, SmartValidator validator, Object[] groups) {
@@ -228,11 +228,11 @@ final class ListenerMethod implements Handler {
     /** Wraps the work, so that {@code finish} converts outputs with the application's Jackson mapper. */
     private Object wrapWork(Work work) {
         return Proxy.newProxyInstance(
-                Work.class.getClassLoader(), new Class<?>[] {Work.class}, (proxy, called, args) -> {
-                    if (called.getName().equals("finish")) {
-                        args[0] = mapper.write(args[0]);
+                Work.class.getClassLoader(), new Class<?>[] {Work.class}, (proxy, workMethod, args) -> {
+                    if (workMethod.getName().equals("finish")) {
+                        args[0] = mapper.toKanban(args[0]);
                     }
-                    return AopUtils.invokeJoinpointUsingReflection(work, called, args);
+                    return AopUtils.invokeJoinpointUsingReflection(work, workMethod, args);
                 });
     }
 
@@ -240,7 +240,7 @@ final class ListenerMethod implements Handler {
      * Returns whether a type can represent metadata. Strings, lists, futures and Spring messages are excluded, because
      * Jackson would convert them in unintended ways.
      */
-    private static boolean holdsMetadata(Class<?> type) {
+    private static boolean canHoldMetadata(Class<?> type) {
         return type == Object.class
                 || type == Record.class
                 || Map.class.isAssignableFrom(type)

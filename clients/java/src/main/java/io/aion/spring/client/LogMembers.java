@@ -9,12 +9,12 @@ final class LogMembers implements StructuredLoggingJsonMembersCustomizer<Object>
     @Override
     public void customize(Members<Object> members) {
         String service = System.getenv("SERVICE_NAME");
-        String number = System.getenv("MS_NUMBER");
+        String instanceNumber = System.getenv("MS_NUMBER");
         if (service != null) {
             members.add("service", service);
         }
-        if (number != null && number.matches("\\d{1,9}")) {
-            members.add("number", Integer.valueOf(number));
+        if (instanceNumber != null && instanceNumber.matches("\\d{1,9}")) {
+            members.add("number", Integer.valueOf(instanceNumber));
         }
     }
 }

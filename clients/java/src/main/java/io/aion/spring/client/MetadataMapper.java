@@ -19,7 +19,7 @@ import org.springframework.util.function.SingletonSupplier;
 final class MetadataMapper {
 
     /** Abstracts over Jackson 2 (Spring Boot 3) and Jackson 3 (Spring Boot 4). */
-    interface Jackson {
+    interface JacksonAdapter {
         /**
          * Reads JSON as the given type. Throws {@link GiveUp}, naming the field, if a value does not fit its type. For
          * example, 1.5 does not fit an {@code int}.
@@ -35,32 +35,32 @@ final class MetadataMapper {
      * The limit for converting a whole decimal, such as 5.0, to a long. A much larger double cannot hold tenths, so it
      * may look whole only because it was rounded.
      */
-    private static final double MAX_WHOLE = 1e14;
+    private static final double MAX_WHOLE_DECIMAL = 1e14;
 
-    private final Supplier<Jackson> jackson;
+    private final Supplier<JacksonAdapter> jackson;
 
     /**
      * Looks up Jackson on first use, so that a listener that only takes and returns {@link Kanban} does not need it.
      */
     MetadataMapper(BeanFactory beans) {
-        boolean boot4 = ClassUtils.isPresent(
+        boolean isBoot4 = ClassUtils.isPresent(
                 "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration",
                 getClass().getClassLoader());
-        jackson = SingletonSupplier.of(() -> boot4 ? new Jackson3(beans) : new Jackson2(beans));
+        jackson = SingletonSupplier.of(() -> isBoot4 ? new Jackson3Adapter(beans) : new Jackson2Adapter(beans));
     }
 
     /** Converts metadata to the given type. Throws {@link GiveUp} if it does not fit. */
     Object read(Map<String, @Nullable Object> metadata, Type type) {
         try {
-            return jackson.get().read(json(metadata), type);
+            return jackson.get().read(toJson(metadata), type);
         } catch (GiveUp e) {
             // Some languages write an integer as 5.0, which Jackson rejects for an int. Retry with 5 instead of 5.0.
-            return jackson.get().read(json(JsonValues.replace(metadata, MetadataMapper::toLongIfWhole)), type);
+            return jackson.get().read(toJson(JsonValues.replace(metadata, MetadataMapper::toLongIfWhole)), type);
         }
     }
 
     /** Converts a kanban, or an object that becomes its metadata, to a kanban that contains only JSON values. */
-    Kanban write(Object output) {
+    Kanban toKanban(Object output) {
         if (output instanceof Kanban kanban) {
             return JsonValues.isPlain(kanban.metadata()) ? kanban : kanban.withMetadata(toMetadata(kanban.metadata()));
         }
@@ -71,12 +71,12 @@ final class MetadataMapper {
      * Creates the exception that moves a kanban with unsuitable metadata to the dead-letter queue. Avoids Jackson's
      * message where possible, because it would put the value into the logs.
      *
-     * @param field the field's path with a leading dot, or empty
+     * @param fieldPath the field's path with a leading dot, or empty
      * @param detail the explanation to use if the expected type is unknown
      */
-    static GiveUp mismatch(String field, @Nullable Class<?> expected, @Nullable String detail) {
-        return new GiveUp("its metadata do not fit the listener: " + (field.isEmpty() ? "" : field.substring(1) + " ")
-                + (expected == null ? "can't be read: " + detail : "is not a valid " + expected.getSimpleName()));
+    static GiveUp mismatchError(String fieldPath, @Nullable Class<?> expectedType, @Nullable String detail) {
+        return new GiveUp("its metadata do not fit the listener: " + (fieldPath.isEmpty() ? "" : fieldPath.substring(1) + " ")
+                + (expectedType == null ? "can't be read: " + detail : "is not a valid " + expectedType.getSimpleName()));
     }
 
     @SuppressWarnings("unchecked") // the keys of a JSON object are strings
@@ -91,7 +91,7 @@ final class MetadataMapper {
         if (JsonValues.isPlain(value)) {
             return value;
         }
-        Jackson mapper = jackson.get();
+        JacksonAdapter mapper = jackson.get();
         try {
             return JsonValues.replace(mapper.write(value), MetadataMapper::keepPrecision);
         } catch (RuntimeException e) {
@@ -106,9 +106,9 @@ final class MetadataMapper {
     private static Object keepPrecision(Object value) {
         if (value instanceof BigDecimal decimal && decimal.scale() != 0) {
             double nearest = decimal.doubleValue();
-            boolean fits =
+            boolean fitsDouble =
                     Double.isFinite(nearest) && BigDecimal.valueOf(nearest).compareTo(decimal) == 0;
-            return fits ? decimal : decimal.toString();
+            return fitsDouble ? decimal : decimal.toString();
         } else if (value instanceof Float number) {
             // Convert through the text form, so that 0.1f becomes 0.1 and not 0.10000000149.
             return Double.valueOf(number.toString());
@@ -118,16 +118,16 @@ final class MetadataMapper {
 
     private static Object toLongIfWhole(Object value) {
         // Converts 5.0 to 5. A number with more places, such as 12.00, is meant as a decimal and stays unchanged.
-        boolean decimal = value instanceof Double || (value instanceof BigDecimal exact && exact.scale() <= 1);
-        return decimal
+        boolean isCandidate = value instanceof Double || (value instanceof BigDecimal exact && exact.scale() <= 1);
+        return isCandidate
                         && value instanceof Number number
-                        && Math.abs(number.doubleValue()) < MAX_WHOLE
+                        && Math.abs(number.doubleValue()) < MAX_WHOLE_DECIMAL
                         && number.doubleValue() % 1 == 0
                 ? (Object) number.longValue()
                 : value;
     }
 
-    private static byte[] json(@Nullable Object metadata) {
+    private static byte[] toJson(@Nullable Object metadata) {
         return JsonValues.write("metadata", metadata, KanbanLimits.GRPC);
     }
 }

@@ -20,14 +20,14 @@ final class MicroserviceLifecycle implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(MicroserviceLifecycle.class);
 
     private final MicroserviceClient client;
-    private final Listeners listeners;
+    private final ListenerDetector listeners;
     private final MicroserviceProperties properties;
     private final ConfigurableApplicationContext context;
     private volatile boolean running;
 
     MicroserviceLifecycle(
             MicroserviceClient client,
-            Listeners listeners,
+            ListenerDetector listeners,
             MicroserviceProperties properties,
             ConfigurableApplicationContext context) {
         this.client = client;
@@ -47,18 +47,18 @@ final class MicroserviceLifecycle implements SmartLifecycle {
                     + " A test ignores them unless it sets aion.microservice.connect-in-tests=true");
             return;
         }
-        for (String property : RedirectedRedis.properties(context.getEnvironment())) {
+        for (String property : RedisPropertyConflicts.findAffectedProperties(context.getEnvironment())) {
             LOG.warn(
                     "{} takes its value from REDIS_HOST or REDIS_PORT, which AION sets to its own cache. For a Redis of"
                             + " your own, use other names, such as SPRING_DATA_REDIS_HOST under 'env' in services.yml",
                     property);
         }
-        listener.ifPresent(this::receive);
+        listener.ifPresent(this::startReceiving);
         // Keep the JVM alive with a non-daemon thread, because the RabbitMQ client's threads are daemons.
         new Thread(listener.isPresent() ? this::closeWhenIdle : this::awaitClose, "microservice").start();
     }
 
-    private void receive(Handler handler) {
+    private void startReceiving(Handler handler) {
         ReceiverSettings defaults = client.settings();
         client.receive(
                 handler,

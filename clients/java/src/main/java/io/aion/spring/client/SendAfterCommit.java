@@ -22,25 +22,25 @@ final class SendAfterCommit implements TransactionSynchronization {
      * How long to wait for all publisher confirms, which outlasts a RabbitMQ restart. After a timeout, the client keeps
      * retrying in the background.
      */
-    private static final int CONFIRM_SECONDS = 10;
+    private static final int CONFIRM_TIMEOUT_SECONDS = 10;
 
     private final List<Publication> publications = new ArrayList<>();
     /**
      * The number of publications at each savepoint. A savepoint that was created before the first publication is
      * absent, and counts as 0.
      */
-    private final Map<Object, Integer> savepoints = new HashMap<>();
+    private final Map<Object, Integer> countBySavepoint = new HashMap<>();
 
     private SendAfterCommit() {}
 
     /** Defers a publication until the current transaction commits. Returns false if this thread has no transaction. */
-    static boolean defer(Publication publication) {
-        boolean active = TransactionSynchronizationManager.isActualTransactionActive()
+    static boolean tryDefer(Publication publication) {
+        boolean hasTransaction = TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive();
-        if (active) {
+        if (hasTransaction) {
             forCurrentTransaction().publications.add(publication);
         }
-        return active;
+        return hasTransaction;
     }
 
     /** Flushes the pending changes of a {@code @Transactional} method, so that entities have their generated values. */
@@ -57,8 +57,8 @@ final class SendAfterCommit implements TransactionSynchronization {
 
     private static SendAfterCommit forCurrentTransaction() {
         for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
-            if (registered instanceof SendAfterCommit found) {
-                return found;
+            if (registered instanceof SendAfterCommit existing) {
+                return existing;
             }
         }
         SendAfterCommit created = new SendAfterCommit();
@@ -68,13 +68,13 @@ final class SendAfterCommit implements TransactionSynchronization {
 
     @Override
     public void savepoint(Object savepoint) {
-        savepoints.put(savepoint, publications.size());
+        countBySavepoint.put(savepoint, publications.size());
     }
 
     @Override
     public void savepointRollback(Object savepoint) {
         publications
-                .subList(savepoints.getOrDefault(savepoint, 0), publications.size())
+                .subList(countBySavepoint.getOrDefault(savepoint, 0), publications.size())
                 .clear();
     }
 
@@ -94,7 +94,7 @@ final class SendAfterCommit implements TransactionSynchronization {
             for (int i = 0; i < confirms.length; i++) {
                 confirms[i] = publications.get(i).publish();
             }
-            CompletableFuture.allOf(confirms).get(CONFIRM_SECONDS, TimeUnit.SECONDS);
+            CompletableFuture.allOf(confirms).get(CONFIRM_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while sending the kanban of a committed transaction", e);

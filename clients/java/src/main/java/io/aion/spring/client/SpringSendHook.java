@@ -20,25 +20,25 @@ record SpringSendHook(
         @Nullable BlockingQueue<Kanban> unsent) implements SendHook {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpringSendHook.class);
-    static final boolean TX_PRESENT = ClassUtils.isPresent(
+    static final boolean SPRING_TX_PRESENT = ClassUtils.isPresent(
             "org.springframework.transaction.support.TransactionSynchronization",
             SpringSendHook.class.getClassLoader());
 
     @Override
     public Kanban convert(Kanban kanban) {
-        return mapper.write(kanban);
+        return mapper.toKanban(kanban);
     }
 
     @Override
     public String traceparent() {
-        return observations.send();
+        return observations.observeSend();
     }
 
     @Override
     public CompletableFuture<Void> dispatch(Kanban kanban, Publication publication) throws InterruptedException {
         BlockingQueue<Kanban> queue = unsent;
         // Without AION, keep the kanban for a test instead of publishing it.
-        Publication actual = queue == null
+        Publication effectivePublication = queue == null
                 ? publication
                 : () -> {
                     LOG.warn("a kanban was not sent, because AION_AMQP_URL is not set");
@@ -47,6 +47,6 @@ record SpringSendHook(
                 };
         // Return a completed future for a deferred kanban, or a caller that awaits the confirm inside its transaction
         // would deadlock. The commit waits for the confirm instead.
-        return TX_PRESENT && SendAfterCommit.defer(actual) ? CompletableFuture.completedFuture(null) : actual.publish();
+        return SPRING_TX_PRESENT && SendAfterCommit.tryDefer(effectivePublication) ? CompletableFuture.completedFuture(null) : effectivePublication.publish();
     }
 }

@@ -96,7 +96,7 @@ class ListenerIdiomsTest {
                 .addFirst(new SystemEnvironmentPropertySource(
                         "variables", Map.of("REDIS_HOST", "cache", "SPRING_DATA_REDIS_PORT", "6380")));
 
-        assertThat(RedirectedRedis.properties(environment))
+        assertThat(RedisPropertyConflicts.findAffectedProperties(environment))
                 .containsExactlyInAnyOrder("spring.data.redis.host", "redis.host");
     }
 

@@ -17,15 +17,15 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Finds the {@link KanbanListener} method as beans are created. */
-final class Listeners implements BeanPostProcessor {
+final class ListenerDetector implements BeanPostProcessor {
 
-    private record Found(String name, Object bean, Method method) {}
+    private record ListenerCandidate(String beanName, Object bean, Method method) {}
 
-    private final List<Found> found = new CopyOnWriteArrayList<>();
+    private final List<ListenerCandidate> candidates = new CopyOnWriteArrayList<>();
     private final ConfigurableListableBeanFactory beans;
-    private final Supplier<Optional<ListenerMethod>> listener = SingletonSupplier.of(this::find);
+    private final Supplier<Optional<ListenerMethod>> listener = SingletonSupplier.of(this::findListener);
 
-    Listeners(ConfigurableListableBeanFactory beans) {
+    ListenerDetector(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
     }
 
@@ -33,11 +33,11 @@ final class Listeners implements BeanPostProcessor {
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof Executor) {
             // Keep the client open until the executor is destroyed, because its remaining tasks may still send kanban.
-            beans.registerDependentBean(KanbanAutoConfiguration.CLIENT, name);
+            beans.registerDependentBean(KanbanAutoConfiguration.CLIENT_BEAN_NAME, name);
         }
         // A scope replaces its target beans, so use the scoped proxy as the listener.
         if (!ScopedProxyUtils.isScopedTarget(name)) {
-            listenerMethods(AopUtils.getTargetClass(bean)).forEach(method -> found.add(new Found(name, bean, method)));
+            listenerMethods(AopUtils.getTargetClass(bean)).forEach(method -> candidates.add(new ListenerCandidate(name, bean, method)));
         }
         return bean;
     }
@@ -51,34 +51,34 @@ final class Listeners implements BeanPostProcessor {
         return listener.get();
     }
 
-    private Optional<ListenerMethod> find() {
+    private Optional<ListenerMethod> findListener() {
         // Instantiate a lazy or scoped listener bean, which nothing else would request.
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type = beans.containsSingleton(name) ? null : beans.getType(name, false);
-            String exposed = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
-            if (type != null && !listenerMethods(type).isEmpty() && isUnrecorded(exposed)) {
-                Object bean = beans.getBean(exposed);
+            String exposedName = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+            if (type != null && !listenerMethods(type).isEmpty() && isUnrecorded(exposedName)) {
+                Object bean = beans.getBean(exposedName);
                 // Spring Cloud marks its proxies as synthetic, so no post-processor sees them. Record such a bean here.
-                if (isUnrecorded(exposed)) {
-                    listenerMethods(type).forEach(method -> found.add(new Found(exposed, bean, method)));
+                if (isUnrecorded(exposedName)) {
+                    listenerMethods(type).forEach(method -> candidates.add(new ListenerCandidate(exposedName, bean, method)));
                 }
             }
         }
-        if (found.size() > 1) {
-            throw new IllegalStateException("there are " + found.size() + " methods with @KanbanListener: "
+        if (candidates.size() > 1) {
+            throw new IllegalStateException("there are " + candidates.size() + " methods with @KanbanListener: "
                     + String.join(
                             ", ",
-                            found.stream()
-                                    .map(entry -> ListenerMethod.name(entry.method()))
+                            candidates.stream()
+                                    .map(entry -> ListenerMethod.qualifiedName(entry.method()))
                                     .toList())
                     + "; an instance has one queue and so one listener: keep one, or make two microservices");
         }
-        return found.stream().findFirst().map(entry -> new ListenerMethod(entry.bean(), entry.method(), beans));
+        return candidates.stream().findFirst().map(entry -> new ListenerMethod(entry.bean(), entry.method(), beans));
     }
 
     /** Returns whether no listener method has been recorded for the bean yet. */
     private boolean isUnrecorded(String name) {
-        return found.stream().noneMatch(entry -> entry.name().equals(name));
+        return candidates.stream().noneMatch(entry -> entry.beanName().equals(name));
     }
 
     private static Set<Method> listenerMethods(Class<?> type) {

@@ -10,18 +10,18 @@ import org.springframework.core.env.EnumerablePropertySource;
  * Finds application properties that take their value from {@code REDIS_HOST} or {@code REDIS_PORT}. AION sets these
  * variables to its own cache, so such a property no longer points to the application's Redis.
  */
-final class RedirectedRedis {
+final class RedisPropertyConflicts {
 
     /** Matches placeholders such as {@code ${REDIS_HOST}} and {@code ${redis.port:6379}}. */
     private static final Pattern PLACEHOLDER = Pattern.compile("(?i)\\$\\{redis[._](host|port)[:}]");
 
-    private RedirectedRedis() {}
+    private RedisPropertyConflicts() {}
 
     /** Returns the names of the properties that use these variables as placeholders, or that Spring binds to them. */
-    static List<String> properties(ConfigurableEnvironment environment) {
+    static List<String> findAffectedProperties(ConfigurableEnvironment environment) {
         return environment.getPropertySources().stream()
-                .flatMap(source -> source instanceof EnumerablePropertySource<?> listed
-                        ? Stream.of(listed.getPropertyNames())
+                .flatMap(source -> source instanceof EnumerablePropertySource<?> enumerable
+                        ? Stream.of(enumerable.getPropertyNames())
                         : Stream.empty())
                 .distinct()
                 .filter(name -> name.matches("redis\\.(host|port)") || hasPlaceholder(environment, name))

@@ -10,9 +10,9 @@ import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Adapts the application's Jackson 3 mapper, which Spring Boot 4 uses. */
-record Jackson3(JsonMapper mapper) implements MetadataMapper.Jackson {
+record Jackson3Adapter(JsonMapper mapper) implements MetadataMapper.JacksonAdapter {
 
-    Jackson3(BeanFactory beans) {
+    Jackson3Adapter(BeanFactory beans) {
         this(beans.getBean(JsonMapper.class));
     }
 
@@ -24,7 +24,7 @@ record Jackson3(JsonMapper mapper) implements MetadataMapper.Jackson {
                     .with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .readValue(json);
         } catch (JacksonException e) {
-            throw MetadataMapper.mismatch(
+            throw MetadataMapper.mismatchError(
                     e.getPath().stream()
                             .map(step ->
                                     step.getIndex() < 0 ? "." + step.getPropertyName() : "[" + step.getIndex() + "]")

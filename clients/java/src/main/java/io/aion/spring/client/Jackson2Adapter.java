@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /** Adapts the application's Jackson 2 mapper, which Spring Boot 3 uses. */
-record Jackson2(ObjectMapper mapper) implements MetadataMapper.Jackson {
+record Jackson2Adapter(ObjectMapper mapper) implements MetadataMapper.JacksonAdapter {
 
-    Jackson2(BeanFactory beans) {
+    Jackson2Adapter(BeanFactory beans) {
         this(beans.getBean(ObjectMapper.class));
     }
 
@@ -25,14 +25,14 @@ record Jackson2(ObjectMapper mapper) implements MetadataMapper.Jackson {
                     .with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .readValue(json);
         } catch (JsonMappingException e) {
-            throw MetadataMapper.mismatch(
+            throw MetadataMapper.mismatchError(
                     e.getPath().stream()
                             .map(step -> step.getIndex() < 0 ? "." + step.getFieldName() : "[" + step.getIndex() + "]")
                             .collect(Collectors.joining()),
                     e instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null,
                     e.getOriginalMessage());
         } catch (IOException e) {
-            throw MetadataMapper.mismatch("", null, e.getMessage());
+            throw MetadataMapper.mismatchError("", null, e.getMessage());
         }
     }
 
