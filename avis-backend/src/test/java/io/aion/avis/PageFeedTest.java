@@ -54,9 +54,9 @@ class PageFeedTest {
         try (Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             channel.confirmSelect();
-            channel.queueDeclare(Names.LOG, true, false, false, Map.of("x-queue-type", "stream"));
+            channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
             channel.exchangeDeclare("after.press", "topic");
-            channel.queueBind(Names.LOG, "after.press", "#");
+            channel.queueBind(Names.LOG_STREAM, "after.press", "#");
 
             long asleep;
             try (Service _ = new Service(Composed.class, home, "--aion.rabbitmq.url=" + host.amqp())) {
@@ -111,9 +111,9 @@ class PageFeedTest {
 
     private static void finish(Channel channel, String metadata) throws Exception {
         Clock clock = Clock.systemUTC();
-        Trail trail = Trail.first(KanbanId.first(clock), "press", 1, clock.millis() * 1_000);
+        Trail trail = Trail.first(KanbanId.newFlowId(clock), "press", 1, clock.millis() * 1_000);
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        channel.basicPublish("after.press", "default.1", TrailHeaders.write(trail, KanbanCodec.JSON), body);
+        channel.basicPublish("after.press", "default.1", TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body);
         channel.waitForConfirmsOrDie(LIMIT.toMillis());
     }
 

@@ -57,7 +57,7 @@ final class AionPair implements ClientPair {
 
     static MicroserviceClient connect(BrokerAddress broker, String service, int maxInFlight, Duration cycle) {
         return MicroserviceClient.connect(
-                environment(broker, service, Names.after(service), Names.beforeQueue(service, 1), cycle),
+                environment(broker, service, Names.afterExchange(service), Names.beforeQueue(service, 1), cycle),
                 SenderSettings.DEFAULT.withInFlight(maxInFlight),
                 Clock.systemUTC());
     }

@@ -7,7 +7,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.message.Micros;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -44,7 +44,7 @@ final class DeviceKanban {
         try (KanbanSender sender = KanbanSender.open(broker, SenderSettings.DEFAULT, CLOCK)) {
             for (String name = names.readLine(); name != null; name = names.readLine()) {
                 System.out.println(CLOCK.millis());
-                sender.send(Target.queue(TwoDevices.RECORDER_QUEUE), Kanban.empty().withFiles("", List.of(name)), newTrail())
+                sender.send(PublishTarget.forQueue(TwoDevices.RECORDER_QUEUE), Kanban.empty().withFiles("", List.of(name)), newTrail())
                         .get();
             }
         }
@@ -58,7 +58,7 @@ final class DeviceKanban {
             CompletableFuture<Void> lastConfirm = CompletableFuture.completedFuture(null);
             for (int i = 0; i < count; i++) {
                 lastConfirm = sender.send(
-                        Target.queue(TwoDevices.RECORDER_QUEUE),
+                        PublishTarget.forQueue(TwoDevices.RECORDER_QUEUE),
                         Kanban.of(Map.of("i", i)),
                         newTrail().withSent(startMicros + i * dayMicros / count));
             }
@@ -68,7 +68,7 @@ final class DeviceKanban {
 
     /** Returns the tracing data for the first kanban of a flow, from instance 1 of the microservice "sensor". */
     private static Trail newTrail() {
-        String id = KanbanId.first(CLOCK);
+        String id = KanbanId.newFlowId(CLOCK);
         return new Trail(id, id, List.of(), "sensor", 1, 0, 0, 0, "");
     }
 
@@ -122,7 +122,7 @@ final class DeviceKanban {
                 ReaderSettings.DEFAULT,
                 delivery -> {
                     consumer.accept(delivery);
-                    delivery.handled();
+                    delivery.acknowledge();
                 },
                 CLOCK);
     }

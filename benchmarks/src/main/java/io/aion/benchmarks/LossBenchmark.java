@@ -94,7 +94,7 @@ final class LossBenchmark {
                         1,
                         1,
                         Names.beforeQueue(service, 1),
-                        Names.after(service),
+                        Names.afterExchange(service),
                         "bench",
                         false,
                         Path.of(System.getProperty("java.io.tmpdir")),

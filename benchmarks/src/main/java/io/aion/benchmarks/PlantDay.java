@@ -28,7 +28,7 @@ final class PlantDay {
             for (int n = 0; n < 50 * seconds; n++) {
                 Instant time = Instant.ofEpochSecond(startEpochSecond + n / 50).plusMillis(n % 50);
                 Trail trail = Trail.first(
-                        KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), "plcs", 1, time.toEpochMilli() * 1_000);
+                        KanbanId.newFlowId(Clock.fixed(time, ZoneOffset.UTC)), "plcs", 1, time.toEpochMilli() * 1_000);
                 store.write(List.of(PressDay.output(trail, reading(n % 50 + 1, n / 50, time))));
                 store.write(Stream.of("limits", "history")
                         .map(receiver -> PressDay.receipt(trail, receiver))

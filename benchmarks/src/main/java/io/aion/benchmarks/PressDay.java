@@ -52,7 +52,7 @@ final class PressDay {
         // The sine has a period of 36,000 readings, or one hour. 80 raw units are one bar.
         long raw = 80 * Math.round(175 + 70 * Math.sin(index / 5_730.0));
         long sentMicros = time.toEpochMilli() * 1_000;
-        Trail reading = Trail.first(KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), "press", 1, sentMicros);
+        Trail reading = Trail.first(KanbanId.newFlowId(Clock.fixed(time, ZoneOffset.UTC)), "press", 1, sentMicros);
         Trail converted = childTrail(reading, "to-bar");
         batch.add(output(reading, Map.of("raw", raw, "strokes", index / 20)));
         batch.add(output(converted, Map.of("raw", raw, "strokes", index / 20, "bar", raw / 80 - 62.5)));
@@ -61,7 +61,7 @@ final class PressDay {
 
     static KanbanDocument receipt(Trail parent, String service) {
         Trail receiptTrail = childTrail(parent, service);
-        BasicProperties properties = TrailHeaders.write(receiptTrail, Receipt.CONTENT_TYPE);
+        BasicProperties properties = TrailHeaders.toProperties(receiptTrail, Receipt.CONTENT_TYPE);
         return document(receiptTrail, properties, Names.receiptKey(1), Receipt.write(List.of(receiptTrail)));
     }
 
@@ -70,7 +70,7 @@ final class PressDay {
      * and the output is sent after 3 ms.
      */
     private static Trail childTrail(Trail parent, String service) {
-        String id = KanbanId.derived(parent.id(), service, 1, 0);
+        String id = KanbanId.derive(parent.id(), service, 1, 0);
         long parentSentMicros = parent.sent();
         return new Trail(id, parent.flow(), List.of(parent.id()), service, 1, parentSentMicros + 3_000, parentSentMicros + 2_000, parentSentMicros + 2_100, "");
     }
@@ -78,13 +78,13 @@ final class PressDay {
     static KanbanDocument output(Trail trail, Map<String, Object> metadata) {
         return document(
                 trail,
-                TrailHeaders.write(trail, KanbanCodec.JSON),
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                 Names.afterKey(Kanban.DEFAULT_KEY, 1),
                 KanbanCodec.toJson(Kanban.of(metadata)));
     }
 
     private static KanbanDocument document(Trail trail, BasicProperties properties, String routingKey, byte[] body) {
-        LogEntry entry = new LogEntry(0, 0, properties, Names.after(trail.service()), routingKey, body);
+        LogEntry entry = new LogEntry(0, 0, properties, Names.afterExchange(trail.service()), routingKey, body);
         return KanbanDocument.of(entry, trail.sent()).getFirst();
     }
 }

@@ -91,11 +91,11 @@ final class ReplicationBenchmark {
         // The rest of the kanban takes about 190 bytes.
         String padding = "x".repeat(Math.max(0, kanbanBytes - 190));
         for (int i = 1; i <= count; i++) {
-            Trail trail = Trail.first(KanbanId.first(clock), "sensor", 1, Micros.now(clock));
+            Trail trail = Trail.first(KanbanId.newFlowId(clock), "sensor", 1, Micros.now(clock));
             channel.basicPublish(
                     "",
                     STREAM,
-                    TrailHeaders.write(trail, KanbanCodec.JSON),
+                    TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                     KanbanCodec.toJson(Kanban.of(Map.of("number", i, "fill", padding))));
             if (i % 500 == 0 || i == count) {
                 channel.waitForConfirmsOrDie(30_000);

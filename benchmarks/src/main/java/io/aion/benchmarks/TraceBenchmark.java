@@ -188,8 +188,8 @@ final class TraceBenchmark {
         LogEntry entry = new LogEntry(
                 0,
                 0,
-                TrailHeaders.write(trail, KanbanCodec.JSON),
-                Names.after(trail.service()),
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
+                Names.afterExchange(trail.service()),
                 "default.1",
                 KanbanCodec.toJson(kanban));
         return KanbanDocument.of(entry, sentMicros).getFirst();
@@ -203,6 +203,6 @@ final class TraceBenchmark {
         long millis = START_MICROS / 1_000 + (long) flow * HOPS_PER_FLOW;
         return hop == 0
                 ? String.format("%08x-%04x-7000-8000-%012x", millis >> 16, millis & 0xffff, flow * 7919L)
-                : KanbanId.derived("f" + flow, "s", 1, hop);
+                : KanbanId.derive("f" + flow, "s", 1, hop);
     }
 }

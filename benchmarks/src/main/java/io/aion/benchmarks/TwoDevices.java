@@ -159,11 +159,11 @@ final class TwoDevices {
         try (Connection connection = factory.newConnection();
                 Channel channel = connection.createChannel()) {
             for (String queue :
-                    List.of(RECORDER_QUEUE, Names.deviceQueue("edge-2"), Names.beforeQueue("recorder", 1), Names.LOG)) {
+                    List.of(RECORDER_QUEUE, Names.deviceQueue("edge-2"), Names.beforeQueue("recorder", 1), Names.LOG_STREAM)) {
                 channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
             }
-            channel.exchangeDeclare(Names.before("recorder"), "direct", true);
-            channel.queueBind(Names.beforeQueue("recorder", 1), Names.before("recorder"), Names.directKey(1));
+            channel.exchangeDeclare(Names.beforeExchange("recorder"), "direct", true);
+            channel.queueBind(Names.beforeQueue("recorder", 1), Names.beforeExchange("recorder"), Names.directKey(1));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.aion.cache;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import java.time.Clock;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Attachment {
 
-    private final Kanban original;
+    private final Kanban baseKanban;
     private final Map<String, PayloadReference> references;
     private final Map<String, NewPayload> newPayloads;
 
-    private Attachment(Kanban original, Map<String, PayloadReference> references, Map<String, NewPayload> newPayloads) {
-        this.original = original;
+    private Attachment(Kanban baseKanban, Map<String, PayloadReference> references, Map<String, NewPayload> newPayloads) {
+        this.baseKanban = baseKanban;
         this.references = references;
         this.newPayloads = newPayloads;
     }
@@ -30,17 +30,17 @@ public final class Attachment {
      * Validates the payloads and attaches them to the kanban.
      *
      * @param owner the instance that writes the payloads, {@code <service>_<number>}
-     * @param cacheLimit the size in bytes up to which a payload goes to the cache by default
-     * @throws BadKanban if a payload's name, size or reader count is invalid, or there are too many payloads
+     * @param cacheLimitBytes the size in bytes up to which a payload goes to the cache by default
+     * @throws InvalidKanbanException if a payload's name, size or reader count is invalid, or there are too many payloads
      */
     public static Attachment of(
-            Kanban kanban, Map<String, ? extends Payload> payloads, String owner, int cacheLimit, Clock clock) {
+            Kanban kanban, Map<String, ? extends Payload> payloads, String owner, int cacheLimitBytes, Clock clock) {
         Map<String, PayloadReference> references = new LinkedHashMap<>();
         Map<String, NewPayload> newPayloads = new LinkedHashMap<>();
         payloads.forEach((name, payload) -> {
-            if (payload instanceof NewPayload added) {
-                newPayloads.put(name, added);
-                references.put(name, reference(name, added, owner, cacheLimit, clock));
+            if (payload instanceof NewPayload newPayload) {
+                newPayloads.put(name, newPayload);
+                references.put(name, planReference(name, newPayload, owner, cacheLimitBytes, clock));
             } else {
                 references.put(name, (PayloadReference) payload);
             }
@@ -53,12 +53,12 @@ public final class Attachment {
 
     /** Returns the kanban with the payload references in its metadata. */
     public Kanban kanban() {
-        return references.isEmpty() ? original : PayloadMetadata.with(original, references);
+        return references.isEmpty() ? baseKanban : PayloadMetadata.withReferences(baseKanban, references);
     }
 
     /** Returns all payloads of the kanban, both new and forwarded. */
     public Map<String, Payload> payloads() {
-        Map<String, Payload> all = new LinkedHashMap<>(PayloadMetadata.valid(PayloadMetadata.raw(kanban())));
+        Map<String, Payload> all = new LinkedHashMap<>(PayloadMetadata.validReferences(PayloadMetadata.rawReferences(kanban())));
         all.putAll(newPayloads);
         return all;
     }
@@ -74,10 +74,10 @@ public final class Attachment {
      * @param write writes a payload, given its planned reference, and returns the actual reference
      */
     Attachment write(BiFunction<PayloadReference, NewPayload, PayloadReference> write) {
-        Map<String, PayloadReference> stored = new LinkedHashMap<>(references);
+        Map<String, PayloadReference> writtenReferences = new LinkedHashMap<>(references);
         newPayloads.forEach(
-                (name, payload) -> stored.computeIfPresent(name, (key, planned) -> write.apply(planned, payload)));
-        return new Attachment(original, stored, newPayloads);
+                (name, payload) -> writtenReferences.computeIfPresent(name, (key, planned) -> write.apply(planned, payload)));
+        return new Attachment(baseKanban, writtenReferences, newPayloads);
     }
 
     /** Returns the references of the new payloads. */
@@ -88,29 +88,29 @@ public final class Attachment {
     }
 
     /** Chooses the storage for a payload of this size, unless the caller has chosen it. */
-    static Place choosePlace(@Nullable Place requested, int size, int cacheLimit) {
+    static Place choosePlace(@Nullable Place requested, int size, int cacheLimitBytes) {
         if (requested != null) {
             return requested;
         }
-        return cacheLimit > 0 && size <= cacheLimit ? Place.CACHE : Place.FILE;
+        return cacheLimitBytes > 0 && size <= cacheLimitBytes ? Place.CACHE : Place.FILE;
     }
 
-    private static PayloadReference reference(
-            String name, NewPayload payload, String owner, int cacheLimit, Clock clock) {
+    private static PayloadReference planReference(
+            String name, NewPayload payload, String owner, int cacheLimitBytes, Clock clock) {
         int size = payload.bytes().length;
         if (size > Payload.MAX_BYTES) {
-            throw new BadKanban("the payload '" + name + "' has " + size + " bytes, the limit is " + Payload.MAX_BYTES
+            throw new InvalidKanbanException("the payload '" + name + "' has " + size + " bytes, the limit is " + Payload.MAX_BYTES
                     + "; put it into a file of dataPath and name that in fileList");
         }
         if (payload.place() == Place.CACHE && size > CacheSettings.MAX_VALUE) {
-            throw new BadKanban("the payload '" + name + "' has " + size + " bytes, the cache takes "
+            throw new InvalidKanbanException("the payload '" + name + "' has " + size + " bytes, the cache takes "
                     + CacheSettings.MAX_VALUE + " at most; leave its place open, or name the file");
         }
         if (payload.readers() < 1 || payload.readers() > Payload.MAX_READERS) {
-            throw new BadKanban("the payload '" + name + "' has " + payload.readers() + " readers; it may have 1 to "
+            throw new InvalidKanbanException("the payload '" + name + "' has " + payload.readers() + " readers; it may have 1 to "
                     + Payload.MAX_READERS + ", as many as there are microservices that will handle it");
         }
         return new PayloadReference(
-                choosePlace(payload.place(), size, cacheLimit), owner, KanbanId.first(clock), size, payload.readers());
+                choosePlace(payload.place(), size, cacheLimitBytes), owner, KanbanId.newFlowId(clock), size, payload.readers());
     }
 }

@@ -29,10 +29,10 @@ public final class Cache implements AutoCloseable {
 
     private static final Duration MIN_TTL = Duration.ofSeconds(1);
     private static final int MAX_KEY_BYTES = 512;
-    private static final String RESERVED = "aion:";
+    private static final String RESERVED_PREFIX = "aion:";
 
     private final CacheSettings settings;
-    private @Nullable Redis redis;
+    private @Nullable RedisCommands redis;
 
     private Cache(CacheSettings settings) {
         this.settings = settings;
@@ -50,7 +50,7 @@ public final class Cache implements AutoCloseable {
      * @throws CacheException if the cache does not respond
      */
     public Optional<byte[]> get(String key) {
-        check(key);
+        checkKey(key);
         return redis().get(key);
     }
 
@@ -68,7 +68,7 @@ public final class Cache implements AutoCloseable {
      * @throws CacheException if the cache does not respond or is full
      */
     public void put(String key, byte[] value, Duration ttl) {
-        check(key);
+        checkKey(key);
         if (value.length > CacheSettings.MAX_VALUE) {
             throw new IllegalArgumentException("the value of '" + key + "' has " + value.length
                     + " bytes; the cache takes " + CacheSettings.MAX_VALUE + " at most: use a file");
@@ -87,7 +87,7 @@ public final class Cache implements AutoCloseable {
      * @throws CacheException if the cache does not respond
      */
     public void delete(String key) {
-        check(key);
+        checkKey(key);
         redis().delete(key);
     }
 
@@ -103,14 +103,14 @@ public final class Cache implements AutoCloseable {
      * Returns the Redis client. {@link Payloads} uses it directly, because payload keys have the reserved prefix, which
      * the public methods reject.
      */
-    synchronized Redis redis() {
+    synchronized RedisCommands redis() {
         if (redis == null) {
             if (settings.host().isEmpty()) {
                 throw new CacheUnavailable("the environment variable REDIS_HOST is not set: AION sets it for the"
                         + " microservices it starts; to run one by hand set it to the host of a Redis");
             }
             try {
-                redis = new Redis(settings.host(), settings.port());
+                redis = new RedisCommands(settings.host(), settings.port());
             } catch (NoClassDefFoundError e) {
                 throw new CacheUnavailable(
                         "the cache needs redis.clients:jedis, which is not on the class path; add it to the build", e);
@@ -119,14 +119,14 @@ public final class Cache implements AutoCloseable {
         return redis;
     }
 
-    private static void check(String key) {
-        int bytes = key.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes == 0 || bytes > MAX_KEY_BYTES) {
+    private static void checkKey(String key) {
+        int keyBytes = key.getBytes(StandardCharsets.UTF_8).length;
+        if (keyBytes == 0 || keyBytes > MAX_KEY_BYTES) {
             throw new IllegalArgumentException(
-                    "a key of the cache has 1 to " + MAX_KEY_BYTES + " bytes of UTF-8, not " + bytes);
+                    "a key of the cache has 1 to " + MAX_KEY_BYTES + " bytes of UTF-8, not " + keyBytes);
         }
-        if (key.startsWith(RESERVED)) {
-            throw new IllegalArgumentException("the key '" + key + "' begins with " + RESERVED
+        if (key.startsWith(RESERVED_PREFIX)) {
+            throw new IllegalArgumentException("the key '" + key + "' begins with " + RESERVED_PREFIX
                     + ", which is AION's own; begin yours with the name of your service");
         }
     }

@@ -21,8 +21,8 @@ public final class NewPayload implements Payload {
      * Returns a copy that is stored in the given place, regardless of size. If that place is the cache and the cache
      * fails, the payload is not written to a file instead.
      */
-    public NewPayload in(Place where) {
-        return new NewPayload(bytes, where, readers);
+    public NewPayload in(Place newPlace) {
+        return new NewPayload(bytes, newPlace, readers);
     }
 
     /**

@@ -17,14 +17,14 @@ import org.slf4j.LoggerFactory;
  */
 final class PayloadCleaner implements AutoCloseable {
 
-    interface Task {
+    interface CleanupTask {
         void run() throws Exception;
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(PayloadCleaner.class);
 
     /** The queue capacity: a few seconds of work, at a few hundred bytes per task. */
-    private static final int MAX_QUEUED = 1_000;
+    private static final int MAX_QUEUED_TASKS = 1_000;
 
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
     /** How long {@link #close} waits for queued tasks. A microservice has 10 s in total to stop. */
@@ -40,8 +40,8 @@ final class PayloadCleaner implements AutoCloseable {
                 1,
                 KEEP_ALIVE.toSeconds(),
                 TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(MAX_QUEUED),
-                Threads.daemons("payloads of " + instance + "-"));
+                new LinkedBlockingQueue<>(MAX_QUEUED_TASKS),
+                Threads.daemonFactory("payloads of " + instance + "-"));
         executor.allowCoreThreadTimeOut(true);
     }
 
@@ -50,11 +50,11 @@ final class PayloadCleaner implements AutoCloseable {
      *
      * @param action describes the task in the log if it fails, for example "delete the file ..."
      */
-    void submit(String action, Task task) {
+    void submit(String action, CleanupTask task) {
         try {
             executor.execute(() -> runTask(action, task));
         } catch (RejectedExecutionException e) {
-            logFailure(action, executor.isShutdown() ? "this microservice ends" : MAX_QUEUED + " others wait already");
+            logFailure(action, executor.isShutdown() ? "this microservice ends" : MAX_QUEUED_TASKS + " others wait already");
         }
     }
 
@@ -64,8 +64,8 @@ final class PayloadCleaner implements AutoCloseable {
         executor.shutdown();
         try {
             if (!executor.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                int left = executor.shutdownNow().size();
-                LOG.info("{} payloads are not freed; they end by their time", left);
+                int droppedCount = executor.shutdownNow().size();
+                LOG.info("{} payloads are not freed; they end by their time", droppedCount);
             }
         } catch (InterruptedException e) {
             executor.shutdownNow();
@@ -73,7 +73,7 @@ final class PayloadCleaner implements AutoCloseable {
         }
     }
 
-    private void runTask(String action, Task task) {
+    private void runTask(String action, CleanupTask task) {
         try {
             task.run();
         } catch (Exception e) {
@@ -93,7 +93,7 @@ final class PayloadCleaner implements AutoCloseable {
         private static final Duration INTERVAL = Duration.ofMinutes(1);
 
         private final Clock clock;
-        private Instant last = Instant.EPOCH;
+        private Instant lastLoggedAt = Instant.EPOCH;
 
         LogThrottle(Clock clock) {
             this.clock = clock;
@@ -102,10 +102,10 @@ final class PayloadCleaner implements AutoCloseable {
         synchronized boolean shouldLog() {
             Instant now = clock.instant();
             // Use the absolute difference, so that a clock that is set back does not suppress messages.
-            if (Duration.between(last, now).abs().compareTo(INTERVAL) < 0) {
+            if (Duration.between(lastLoggedAt, now).abs().compareTo(INTERVAL) < 0) {
                 return false;
             }
-            last = now;
+            lastLoggedAt = now;
             return true;
         }
     }

@@ -1,6 +1,6 @@
 package io.aion.cache;
 
-import io.aion.time.DateFile;
+import io.aion.time.TrustedTimeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -28,17 +28,17 @@ import java.util.stream.Stream;
 final class PayloadFiles {
 
     /** Limits each read and write, because Java copies the data through a native buffer of the same size. */
-    private static final int CHUNK = 1024 * 1024;
+    private static final int CHUNK_BYTES = 1024 * 1024;
 
-    private final Path data;
+    private final Path dataFolder;
 
     /**
      * Creates a store.
      *
-     * @param data the folder {@code AION_HOME/Data}
+     * @param dataFolder the folder {@code AION_HOME/Data}
      */
-    PayloadFiles(Path data) {
-        this.data = data;
+    PayloadFiles(Path dataFolder) {
+        this.dataFolder = dataFolder;
     }
 
     Path file(PayloadReference reference) {
@@ -48,20 +48,20 @@ final class PayloadFiles {
     /** Writes the file atomically, so that a crash leaves it either complete or absent. */
     void write(PayloadReference reference, byte[] bytes) {
         Path file = file(reference);
-        Path temp = file.resolveSibling("." + reference.key());
+        Path tempFile = file.resolveSibling("." + reference.key());
         try {
             Files.createDirectories(folder(reference.of()));
             try {
                 try (FileChannel out =
-                        FileChannel.open(temp, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                    for (int from = 0; from < bytes.length; ) {
-                        from += out.write(ByteBuffer.wrap(bytes, from, Math.min(CHUNK, bytes.length - from)));
+                        FileChannel.open(tempFile, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                    for (int offset = 0; offset < bytes.length; ) {
+                        offset += out.write(ByteBuffer.wrap(bytes, offset, Math.min(CHUNK_BYTES, bytes.length - offset)));
                     }
                     out.force(true);
                 }
-                Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
             } finally {
-                Files.deleteIfExists(temp);
+                Files.deleteIfExists(tempFile);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(
@@ -82,7 +82,7 @@ final class PayloadFiles {
         } catch (NoSuchFileException e) {
             return OptionalLong.empty();
         } catch (IOException e) {
-            throw unreadable(file, e);
+            throw readFailure(file, e);
         }
     }
 
@@ -91,18 +91,18 @@ final class PayloadFiles {
         Path file = file(reference);
         byte[] bytes = new byte[(int) reference.bytes()];
         try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-            for (int from = 0; from < bytes.length; ) {
-                int read = in.read(ByteBuffer.wrap(bytes, from, Math.min(CHUNK, bytes.length - from)));
-                if (read < 0) {
+            for (int offset = 0; offset < bytes.length; ) {
+                int bytesRead = in.read(ByteBuffer.wrap(bytes, offset, Math.min(CHUNK_BYTES, bytes.length - offset)));
+                if (bytesRead < 0) {
                     return Optional.empty();
                 }
-                from += read;
+                offset += bytesRead;
             }
             return Optional.of(bytes);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw unreadable(file, e);
+            throw readFailure(file, e);
         }
     }
 
@@ -120,14 +120,14 @@ final class PayloadFiles {
             return;
         }
         String prefix = reference.key() + ".";
-        Path mark = file.resolveSibling(prefix + reader);
-        if (!Files.exists(mark)) {
-            Files.write(mark, new byte[0]);
+        Path ownMarker = file.resolveSibling(prefix + reader);
+        if (!Files.exists(ownMarker)) {
+            Files.write(ownMarker, new byte[0]);
         }
-        List<Path> readers = list(file.resolveSibling("."), prefix);
-        if (readers.size() >= reference.readers()) {
+        List<Path> markers = listFiles(file.resolveSibling("."), prefix);
+        if (markers.size() >= reference.readers()) {
             Files.deleteIfExists(file);
-            for (Path marker : readers) {
+            for (Path marker : markers) {
                 Files.deleteIfExists(marker);
             }
         }
@@ -138,46 +138,46 @@ final class PayloadFiles {
      *
      * @param now the wall-clock time
      */
-    void clean(String instance, Instant now, Duration age) throws IOException {
-        List<Path> old = olderThan(list(folder(instance), ""), now.minus(age));
+    void deleteExpired(String instance, Instant now, Duration maxAge) throws IOException {
+        List<Path> oldFiles = olderThan(listFiles(folder(instance), ""), now.minus(maxAge));
         // The system clock may have jumped ahead, so check again with DateFile's trusted time, which ignores a recent
         // jump. Reading that time costs disk I/O, so do it only if a file looks old.
-        if (!old.isEmpty()) {
-            Instant trustedNow = DateFile.believed(data, folder(instance), now);
-            for (Path file : olderThan(old, trustedNow.minus(age))) {
+        if (!oldFiles.isEmpty()) {
+            Instant trustedNow = TrustedTimeFiles.trustedTime(dataFolder, folder(instance), now);
+            for (Path file : olderThan(oldFiles, trustedNow.minus(maxAge))) {
                 Files.deleteIfExists(file);
             }
         }
     }
 
-    private static List<Path> olderThan(List<Path> files, Instant before) throws IOException {
-        List<Path> old = new ArrayList<>();
+    private static List<Path> olderThan(List<Path> files, Instant cutoff) throws IOException {
+        List<Path> oldFiles = new ArrayList<>();
         for (Path file : files) {
             try {
                 if (Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS)
                         .toInstant()
-                        .isBefore(before)) {
-                    old.add(file);
+                        .isBefore(cutoff)) {
+                    oldFiles.add(file);
                 }
             } catch (NoSuchFileException e) {
                 // A reader has just deleted the file.
             }
         }
-        return old;
+        return oldFiles;
     }
 
     private Path folder(String instance) {
-        return data.resolve(instance).resolve("payload");
+        return dataFolder.resolve(instance).resolve("payload");
     }
 
-    private static List<Path> list(Path folder, String prefix) throws IOException {
+    private static List<Path> listFiles(Path folder, String prefix) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().startsWith(prefix))
                     .toList();
         }
     }
 
-    private static UncheckedIOException unreadable(Path file, IOException e) {
+    private static UncheckedIOException readFailure(Path file, IOException e) {
         return new UncheckedIOException("can't read the payload file " + file + ": " + e, e);
     }
 }

@@ -1,6 +1,6 @@
 package io.aion.cache;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the payload references in a kanban's metadata. A payload is binary data that is stored outside the
- * kanban. The metadata key {@value #MEMBER} holds an object that maps each payload's name to its reference. "Raw
+ * kanban. The metadata key {@value #METADATA_KEY} holds an object that maps each payload's name to its reference. "Raw
  * references" means that object before validation.
  */
 final class PayloadMetadata {
 
-    static final String MEMBER = "aion-payloads";
+    static final String METADATA_KEY = "aion-payloads";
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+    private static final Pattern NAME_PATTERN = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     private PayloadMetadata() {}
 
     /** Returns the raw references, or null if the kanban has no payloads. */
-    static @Nullable Object raw(Kanban kanban) {
-        return kanban.metadata().get(MEMBER);
+    static @Nullable Object rawReferences(Kanban kanban) {
+        return kanban.metadata().get(METADATA_KEY);
     }
 
     /**
@@ -35,11 +35,11 @@ final class PayloadMetadata {
      * @throws BadReference if the reference is malformed
      */
     static PayloadReference get(Kanban kanban, String name) {
-        Map<?, ?> all = asMap(raw(kanban));
-        if (!all.containsKey(name)) {
-            throw new IllegalArgumentException("the kanban has no payload '" + name + "'; it has " + all.keySet());
+        Map<?, ?> rawByName = asMap(rawReferences(kanban));
+        if (!rawByName.containsKey(name)) {
+            throw new IllegalArgumentException("the kanban has no payload '" + name + "'; it has " + rawByName.keySet());
         }
-        return read(name, all);
+        return parseReference(name, rawByName);
     }
 
     /**
@@ -47,11 +47,11 @@ final class PayloadMetadata {
      *
      * @throws BadReference if a reference is malformed
      */
-    static Map<String, PayloadReference> all(Kanban kanban) {
-        Map<?, ?> all = asMap(raw(kanban));
-        Map<String, PayloadReference> read = new LinkedHashMap<>();
-        all.keySet().forEach(name -> read.put(String.valueOf(name), read(String.valueOf(name), all)));
-        return read;
+    static Map<String, PayloadReference> allReferences(Kanban kanban) {
+        Map<?, ?> rawByName = asMap(rawReferences(kanban));
+        Map<String, PayloadReference> references = new LinkedHashMap<>();
+        rawByName.keySet().forEach(name -> references.put(String.valueOf(name), parseReference(String.valueOf(name), rawByName)));
+        return references;
     }
 
     /**
@@ -60,8 +60,8 @@ final class PayloadMetadata {
      * @param received the raw references of the input
      * @param forwarded the {@link #identities} of the outputs' references
      */
-    static List<PayloadReference> unused(@Nullable Object received, Set<String> forwarded) {
-        return valid(received).values().stream()
+    static List<PayloadReference> notForwarded(@Nullable Object received, Set<String> forwarded) {
+        return validReferences(received).values().stream()
                 .filter(ref -> !forwarded.contains(ref.identity()))
                 .distinct()
                 .toList();
@@ -69,76 +69,76 @@ final class PayloadMetadata {
 
     /** Returns the identities of the valid references. */
     static Set<String> identities(@Nullable Object raw) {
-        return valid(raw).values().stream().map(PayloadReference::identity).collect(Collectors.toUnmodifiableSet());
+        return validReferences(raw).values().stream().map(PayloadReference::identity).collect(Collectors.toUnmodifiableSet());
     }
 
     /**
      * Returns a copy of the kanban with additional references, which replace any with the same name.
      *
-     * @throws BadKanban if there are too many payloads or a name is invalid
+     * @throws InvalidKanbanException if there are too many payloads or a name is invalid
      */
-    static Kanban with(Kanban kanban, Map<String, PayloadReference> added) {
-        Map<String, Object> all = new LinkedHashMap<>();
-        added.forEach((name, ref) -> all.put(name, ref.toMetadata()));
-        asMap(raw(kanban)).forEach((name, value) -> all.putIfAbsent(String.valueOf(name), value));
+    static Kanban withReferences(Kanban kanban, Map<String, PayloadReference> added) {
+        Map<String, Object> merged = new LinkedHashMap<>();
+        added.forEach((name, ref) -> merged.put(name, ref.toMetadata()));
+        asMap(rawReferences(kanban)).forEach((name, value) -> merged.putIfAbsent(String.valueOf(name), value));
         for (String name : added.keySet()) {
-            if (!NAME.matcher(name).matches()) {
-                throw new BadKanban("a payload can't be called '" + name
+            if (!NAME_PATTERN.matcher(name).matches()) {
+                throw new InvalidKanbanException("a payload can't be called '" + name
                         + "': its name has 1 to 64 letters, digits, dots, underlines and hyphens");
             }
         }
-        if (all.size() > Payload.MAX_COUNT) {
-            throw new BadKanban("a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + all.size()
+        if (merged.size() > Payload.MAX_COUNT) {
+            throw new InvalidKanbanException("a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + merged.size()
                     + "; put several into one");
         }
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(kanban.metadata());
-        metadata.put(MEMBER, all);
+        metadata.put(METADATA_KEY, merged);
         return kanban.withMetadata(metadata);
     }
 
-    private static PayloadReference read(String name, Map<?, ?> all) {
+    private static PayloadReference parseReference(String name, Map<?, ?> rawByName) {
         try {
-            if (all.size() > Payload.MAX_COUNT) {
-                throw new BadReference("a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + all.size());
+            if (rawByName.size() > Payload.MAX_COUNT) {
+                throw new BadReference("a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + rawByName.size());
             }
-            if (!NAME.matcher(name).matches()) {
+            if (!NAME_PATTERN.matcher(name).matches()) {
                 throw new BadReference("this can't be its name");
             }
-            return PayloadReference.read(all.get(name));
+            return PayloadReference.fromMetadata(rawByName.get(name));
         } catch (BadReference e) {
             throw e.forPayload(name);
         }
     }
 
     /** Returns the valid references. A malformed reference is reported only when its payload is read. */
-    static Map<String, PayloadReference> valid(@Nullable Object raw) {
-        Map<String, PayloadReference> valid = new LinkedHashMap<>();
-        Map<?, ?> all = asMap(raw);
-        for (Object name : all.keySet()) {
+    static Map<String, PayloadReference> validReferences(@Nullable Object raw) {
+        Map<String, PayloadReference> references = new LinkedHashMap<>();
+        Map<?, ?> rawByName = asMap(raw);
+        for (Object name : rawByName.keySet()) {
             try {
-                valid.put(String.valueOf(name), read(String.valueOf(name), all));
+                references.put(String.valueOf(name), parseReference(String.valueOf(name), rawByName));
             } catch (BadReference ignored) {
                 // Leave out a malformed reference, because callers delete the payloads that this method returns.
             }
         }
-        return valid;
+        return references;
     }
 
     /**
      * Rewrites the references after the payloads were copied to files of the given instance. Returns the new
-     * {@value #MEMBER} entry, or an empty map if the kanban has no payloads. Malformed references and unknown fields
+     * {@value #METADATA_KEY} entry, or an empty map if the kanban has no payloads. Malformed references and unknown fields
      * stay unchanged.
      */
-    static Map<String, Object> inFilesOf(String instance, Kanban kanban) {
-        Map<?, ?> all = asMap(raw(kanban));
-        if (all.isEmpty()) {
+    static Map<String, Object> relocateToFiles(String instance, Kanban kanban) {
+        Map<?, ?> rawByName = asMap(rawReferences(kanban));
+        if (rawByName.isEmpty()) {
             return Map.of();
         }
-        Map<String, @Nullable Object> moved = new LinkedHashMap<>();
-        all.forEach((name, value) -> moved.put(String.valueOf(name), value));
-        valid(all).forEach((name, reference) -> {
+        Map<String, @Nullable Object> relocated = new LinkedHashMap<>();
+        rawByName.forEach((name, value) -> relocated.put(String.valueOf(name), value));
+        validReferences(rawByName).forEach((name, reference) -> {
             Map<String, @Nullable Object> members = new LinkedHashMap<>();
-            asMap(all.get(name)).forEach((member, value) -> members.put(String.valueOf(member), value));
+            asMap(rawByName.get(name)).forEach((member, value) -> members.put(String.valueOf(member), value));
             // In a reference, "in" is the place and "of" is the owning instance.
             members.put("in", Place.FILE.wireName());
             members.put("of", instance);
@@ -147,9 +147,9 @@ final class PayloadMetadata {
                 // one of those services reads this copy.
                 members.put("readers", 1L);
             }
-            moved.put(name, members);
+            relocated.put(name, members);
         });
-        return Map.of(MEMBER, moved);
+        return Map.of(METADATA_KEY, relocated);
     }
 
     /** Treats a value that is not a JSON object as absent. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record PayloadReference(Place place, String of, String key, long bytes, int readers) implements Payload {
 
     private static final int MAX_OWNER_BYTES = 255;
-    private static final Pattern KEY =
+    private static final Pattern UUID_V7_PATTERN =
             Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
 
     /**
@@ -38,7 +38,7 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
                 || of.getBytes(StandardCharsets.UTF_8).length > MAX_OWNER_BYTES) {
             throw new BadReference("of is not an instance name");
         }
-        if (!KEY.matcher(key).matches()) {
+        if (!UUID_V7_PATTERN.matcher(key).matches()) {
             throw new BadReference("key is not a UUIDv7 in lower case");
         }
         if (bytes < 0 || bytes > MAX_BYTES) {
@@ -54,17 +54,17 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
      *
      * @throws BadReference if the value is malformed
      */
-    static PayloadReference read(@Nullable Object value) {
+    static PayloadReference fromMetadata(@Nullable Object value) {
         if (!(value instanceof Map<?, ?> members)) {
             throw new BadReference("it is not an object");
         }
         return new PayloadReference(
-                place(members.get("in")),
-                text(members, "of"),
-                text(members, "key"),
-                integer(members.get("bytes"), "bytes"),
+                parsePlace(members.get("in")),
+                readString(members, "of"),
+                readString(members, "key"),
+                readInteger(members.get("bytes"), "bytes"),
                 members.containsKey("readers")
-                        ? (int) Math.max(0, Math.min(integer(members.get("readers"), "readers"), Integer.MAX_VALUE))
+                        ? (int) Math.max(0, Math.min(readInteger(members.get("readers"), "readers"), Integer.MAX_VALUE))
                         : 1);
     }
 
@@ -80,8 +80,8 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
     }
 
     /** Returns a copy with another place. */
-    PayloadReference withPlace(Place where) {
-        return new PayloadReference(where, of, key, bytes, readers);
+    PayloadReference withPlace(Place newPlace) {
+        return new PayloadReference(newPlace, of, key, bytes, readers);
     }
 
     String cacheKey() {
@@ -93,16 +93,16 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
         return place.wireName() + " " + key + " " + of;
     }
 
-    private static Place place(@Nullable Object in) {
+    private static Place parsePlace(@Nullable Object wireName) {
         for (Place place : Place.values()) {
-            if (place.wireName().equals(in)) {
+            if (place.wireName().equals(wireName)) {
                 return place;
             }
         }
         throw new BadReference("in is neither cache nor file");
     }
 
-    private static String text(Map<?, ?> members, String name) {
+    private static String readString(Map<?, ?> members, String name) {
         return Optional.ofNullable(members.get(name))
                 .filter(String.class::isInstance)
                 .map(String.class::cast)
@@ -110,7 +110,7 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
     }
 
     /** Reads an integer. Also accepts a value such as 5.0, which some languages write for integers. */
-    private static long integer(@Nullable Object value, String name) {
+    private static long readInteger(@Nullable Object value, String name) {
         if (value instanceof Long || (value instanceof Double number && number == Math.rint(number))) {
             return ((Number) value).longValue();
         }

@@ -1,6 +1,6 @@
 package io.aion.cache;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -28,16 +28,16 @@ import org.slf4j.LoggerFactory;
 public final class Payloads implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Payloads.class);
-    private static final Duration CLEAN_INTERVAL = Duration.ofHours(1);
+    private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
 
     private final String instance;
     private final Cache cache;
     private final CacheSettings settings;
     private final PayloadFiles files;
     private final PayloadCleaner cleaner;
-    private final PayloadCleaner.LogThrottle throttle;
+    private final PayloadCleaner.LogThrottle fallbackLogThrottle;
     private final Clock clock;
-    private Instant lastClean = Instant.EPOCH;
+    private Instant lastCleanupAt = Instant.EPOCH;
 
     /**
      * Creates the manager for an instance.
@@ -53,7 +53,7 @@ public final class Payloads implements AutoCloseable {
         this.clock = clock;
         files = new PayloadFiles(home.resolve("Data"));
         cleaner = new PayloadCleaner(instance, clock);
-        throttle = new PayloadCleaner.LogThrottle(clock);
+        fallbackLogThrottle = new PayloadCleaner.LogThrottle(clock);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class Payloads implements AutoCloseable {
      * @throws BadReference if a reference is malformed
      */
     public static Map<String, PayloadReference> of(Kanban kanban) {
-        return PayloadMetadata.all(kanban);
+        return PayloadMetadata.allReferences(kanban);
     }
 
     /**
@@ -77,7 +77,7 @@ public final class Payloads implements AutoCloseable {
 
     /** Returns a kanban's payload references by name, skipping malformed ones. */
     public static Map<String, PayloadReference> usable(Kanban kanban) {
-        return PayloadMetadata.valid(PayloadMetadata.raw(kanban));
+        return PayloadMetadata.validReferences(PayloadMetadata.rawReferences(kanban));
     }
 
     /**
@@ -87,7 +87,7 @@ public final class Payloads implements AutoCloseable {
      * @return the metadata entry to replace; empty if the kanban has no payloads
      */
     public static Map<String, Object> inFilesOf(String instance, Kanban kanban) {
-        return PayloadMetadata.inFilesOf(instance, kanban);
+        return PayloadMetadata.relocateToFiles(instance, kanban);
     }
 
     /**
@@ -100,15 +100,15 @@ public final class Payloads implements AutoCloseable {
     public byte[] read(Kanban kanban, String name) {
         PayloadReference reference = PayloadMetadata.get(kanban, name);
         return switch (reference.place()) {
-            case CACHE -> fromCache(reference, name);
-            case FILE -> fromFile(reference, name);
+            case CACHE -> readFromCache(reference, name);
+            case FILE -> readFromFile(reference, name);
         };
     }
 
     /**
      * Validates payloads and attaches them to an output, without writing them.
      *
-     * @throws BadKanban if a payload's name, size or reader count is invalid, or there are too many payloads
+     * @throws InvalidKanbanException if a payload's name, size or reader count is invalid, or there are too many payloads
      */
     public Attachment attach(Kanban kanban, Map<String, ? extends Payload> payloads) {
         return Attachment.of(kanban, payloads, instance, settings.payloadInCache(), clock);
@@ -120,15 +120,15 @@ public final class Payloads implements AutoCloseable {
      * @throws RuntimeException if a write fails. The payloads written so far are then deleted
      */
     public Attachment write(Attachment attachment) {
-        List<PayloadReference> done = new ArrayList<>();
+        List<PayloadReference> writtenReferences = new ArrayList<>();
         try {
             return attachment.write((planned, payload) -> {
                 PayloadReference ref = write(planned, payload);
-                done.add(ref);
+                writtenReferences.add(ref);
                 return ref;
             });
         } catch (RuntimeException e) {
-            done.forEach(this::delete);
+            writtenReferences.forEach(this::delete);
             throw e;
         }
     }
@@ -144,16 +144,16 @@ public final class Payloads implements AutoCloseable {
      * @param handedOn the result of {@link #handedOn} for each output
      */
     public static List<PayloadReference> unused(Kanban received, List<@Nullable Object> handedOn) {
-        Set<String> identities = new HashSet<>();
-        handedOn.forEach(ref -> identities.addAll(PayloadMetadata.identities(ref)));
-        return PayloadMetadata.unused(PayloadMetadata.raw(received), identities);
+        Set<String> forwardedIdentities = new HashSet<>();
+        handedOn.forEach(rawReferences -> forwardedIdentities.addAll(PayloadMetadata.identities(rawReferences)));
+        return PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(received), forwardedIdentities);
     }
 
     /**
      * Returns the unparsed metadata entry with the payload references that a kanban carries, or null if it has none.
      */
     public static @Nullable Object handedOn(Kanban output) {
-        return PayloadMetadata.raw(output);
+        return PayloadMetadata.rawReferences(output);
     }
 
     /** Returns the kanban without its payload references. */
@@ -161,9 +161,9 @@ public final class Payloads implements AutoCloseable {
         if (handedOn(kanban) == null) {
             return kanban;
         }
-        Map<String, @Nullable Object> rest = new LinkedHashMap<>(kanban.metadata());
-        rest.remove(PayloadMetadata.MEMBER);
-        return kanban.withMetadata(rest);
+        Map<String, @Nullable Object> metadata = new LinkedHashMap<>(kanban.metadata());
+        metadata.remove(PayloadMetadata.METADATA_KEY);
+        return kanban.withMetadata(metadata);
     }
 
     /** Releases payloads that this instance has handled, in the background. Each is deleted after its last reader. */
@@ -197,25 +197,25 @@ public final class Payloads implements AutoCloseable {
                 if (payload.place() == Place.CACHE) {
                     throw e;
                 }
-                if (throttle.shouldLog()) {
+                if (fallbackLogThrottle.shouldLog()) {
                     LOG.warn("a payload goes into a file instead (told once a minute at most): {}", e.getMessage());
                 }
             }
         }
-        PayloadReference inFile = planned.withPlace(Place.FILE);
-        files.write(inFile, payload.bytes());
-        cleanIfDue();
-        return inFile;
+        PayloadReference fileReference = planned.withPlace(Place.FILE);
+        files.write(fileReference, payload.bytes());
+        deleteExpiredFilesIfDue();
+        return fileReference;
     }
 
-    private synchronized void cleanIfDue() {
+    private synchronized void deleteExpiredFilesIfDue() {
         Instant now = clock.instant();
         // Use the absolute difference, so that a clock that is set back does not postpone the cleanup.
-        if (Duration.between(lastClean, now).abs().compareTo(CLEAN_INTERVAL) >= 0) {
-            lastClean = now;
+        if (Duration.between(lastCleanupAt, now).abs().compareTo(CLEANUP_INTERVAL) >= 0) {
+            lastCleanupAt = now;
             cleaner.submit(
                     "delete old payload files of " + instance,
-                    () -> files.clean(instance, now, settings.payloadKeep()));
+                    () -> files.deleteExpired(instance, now, settings.payloadKeep()));
         }
     }
 
@@ -228,40 +228,40 @@ public final class Payloads implements AutoCloseable {
         });
     }
 
-    private byte[] fromCache(PayloadReference reference, String name) {
+    private byte[] readFromCache(PayloadReference reference, String name) {
         Optional<byte[]> found = cache.redis().get(reference.cacheKey());
-        byte[] bytes = found.orElseThrow(() -> gone(
+        byte[] bytes = found.orElseThrow(() -> goneException(
                 name,
                 "not in the cache as " + reference.cacheKey() + " (" + describeTtl()
                         + ", less when the cache is full)"));
         if (bytes.length != reference.bytes()) {
-            throw gone(name, sizeMismatch(reference, bytes.length));
+            throw goneException(name, describeSizeMismatch(reference, bytes.length));
         }
         return bytes;
     }
 
-    private byte[] fromFile(PayloadReference reference, String name) {
+    private byte[] readFromFile(PayloadReference reference, String name) {
         OptionalLong size = files.size(reference);
         if (size.isPresent() && size.getAsLong() != reference.bytes()) {
-            throw gone(name, sizeMismatch(reference, size.getAsLong()));
+            throw goneException(name, describeSizeMismatch(reference, size.getAsLong()));
         }
         Optional<byte[]> bytes = size.isPresent() ? files.read(reference) : Optional.empty();
         return bytes.orElseThrow(
-                () -> gone(name, "not in the file " + files.file(reference) + " (" + describeTtl() + ")"));
+                () -> goneException(name, "not in the file " + files.file(reference) + " (" + describeTtl() + ")"));
     }
 
     private String describeTtl() {
-        Duration keep = settings.payloadKeep();
-        boolean hours = keep.toSeconds() % Duration.ofHours(1).toSeconds() == 0;
-        return "kept " + (hours ? keep.toHours() + " h" : keep.toSeconds() + " s") + " at most";
+        Duration ttl = settings.payloadKeep();
+        boolean isWholeHours = ttl.toSeconds() % Duration.ofHours(1).toSeconds() == 0;
+        return "kept " + (isWholeHours ? ttl.toHours() + " h" : ttl.toSeconds() + " s") + " at most";
     }
 
-    private static PayloadGone gone(String name, String reason) {
+    private static PayloadGone goneException(String name, String reason) {
         return new PayloadGone("its payload '" + name + "' is gone: " + reason + "; send it again");
     }
 
-    private String sizeMismatch(PayloadReference reference, long bytes) {
-        return describe(reference) + " has " + bytes + " bytes, not " + reference.bytes();
+    private String describeSizeMismatch(PayloadReference reference, long actualBytes) {
+        return describe(reference) + " has " + actualBytes + " bytes, not " + reference.bytes();
     }
 
     private String describe(PayloadReference reference) {

@@ -3,12 +3,12 @@ package io.aion.client;
 import io.aion.cache.Attachment;
 import io.aion.cache.Payload;
 import io.aion.cache.Payloads;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.OutputSender;
 import java.time.Clock;
 import java.util.List;
@@ -37,13 +37,13 @@ final class FlowStarter {
 
     /** Implements {@link MicroserviceClient#send(Kanban)}. */
     CompletableFuture<Void> send(Kanban kanban) throws InterruptedException {
-        Kanban numbered = assignNumber(hook.convert(kanban));
-        return hook.dispatch(numbered, encode(numbered, hook.traceparent()));
+        Kanban numbered = assignInstanceNumber(hook.convert(kanban));
+        return hook.dispatch(numbered, preparePublication(numbered, hook.traceparent()));
     }
 
     /** Implements {@link MicroserviceClient#send(Kanban, Map)}. */
-    CompletableFuture<Void> send(Kanban kanban, Map<String, ? extends Payload> attached) throws InterruptedException {
-        Attachment planned = attach(assignNumber(hook.convert(kanban)), attached);
+    CompletableFuture<Void> send(Kanban kanban, Map<String, ? extends Payload> payloadsByName) throws InterruptedException {
+        Attachment planned = attach(assignInstanceNumber(hook.convert(kanban)), payloadsByName);
         String traceparent = hook.traceparent();
         return hook.dispatch(planned.kanban(), () -> writeAndSend(planned, traceparent));
     }
@@ -51,7 +51,7 @@ final class FlowStarter {
     private CompletableFuture<Void> writeAndSend(Attachment planned, String traceparent) throws InterruptedException {
         Attachment written = payloads.write(planned);
         try {
-            return encode(written.kanban(), traceparent).publish();
+            return preparePublication(written.kanban(), traceparent).publish();
         } catch (InterruptedException | RuntimeException e) {
             payloads.discard(written);
             throw e;
@@ -59,20 +59,20 @@ final class FlowStarter {
     }
 
     /** Attaches the payloads without writing them, and encodes the kanban once to check its size limits. */
-    private Attachment attach(Kanban kanban, Map<String, ? extends Payload> attached) {
+    private Attachment attach(Kanban kanban, Map<String, ? extends Payload> payloadsByName) {
         try {
-            Attachment planned = payloads.attach(kanban, attached);
-            encode(planned.kanban(), "");
+            Attachment planned = payloads.attach(kanban, payloadsByName);
+            preparePublication(planned.kanban(), "");
             return planned;
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             throw new KanbanRefused(e.reason());
         }
     }
 
     /** Validates and encodes a kanban, gives it a new flow ID, and returns the action that publishes it. */
-    private SendHook.Publication encode(Kanban kanban, String traceparent) {
-        Target target = Target.finished(environment.exchange(), kanban, environment.deviceName());
-        String id = KanbanId.first(clock);
+    private SendHook.Publication preparePublication(Kanban kanban, String traceparent) {
+        PublishTarget target = PublishTarget.forOutput(environment.exchange(), kanban, environment.deviceName());
+        String id = KanbanId.newFlowId(clock);
         // A first kanban has no parents, and its ID is also the flow ID. The three zeros are the send time, which is
         // set later, and the start and end times of a handler, which do not apply.
         Trail trail = new Trail(id, id, List.of(), environment.service(), environment.number(), 0, 0, 0, traceparent);
@@ -81,11 +81,11 @@ final class FlowStarter {
     }
 
     /** Replaces an unset process number (0) with this instance's number. Rejects a number that no instance has. */
-    private Kanban assignNumber(Kanban kanban) {
+    private Kanban assignInstanceNumber(Kanban kanban) {
         Kanban numbered = kanban.processNumber() == 0 ? kanban.withProcessNumber(environment.number()) : kanban;
         int number = numbered.processNumber();
-        boolean known = number == environment.number() || (number >= 1 && number <= environment.scale());
-        if (!known) {
+        boolean isValidNumber = number == environment.number() || (number >= 1 && number <= environment.scale());
+        if (!isValidNumber) {
             throw new KanbanRefused("the kanban has processNumber " + number + ", but " + environment.service()
                     + " is number " + environment.number() + " here; leave processNumber 0");
         }

@@ -160,34 +160,34 @@ public record InstanceEnvironment(
 
     /** Like {@link #of}, with a function that returns the value of a variable, or null. */
     public static InstanceEnvironment from(Function<String, @Nullable String> variables) {
-        String service = required(variables, "SERVICE_NAME", "the microservice's name in services.yml");
-        String url = required(variables, "AION_AMQP_URL", "amqp://user:password@host:port/vhost");
-        int number = number(variables, "MS_NUMBER", number(variables, "MSNUMBER", 1, 1), 1);
+        String service = requiredString(variables, "SERVICE_NAME", "the microservice's name in services.yml");
+        String url = requiredString(variables, "AION_AMQP_URL", "amqp://user:password@host:port/vhost");
+        int number = optionalInt(variables, "MS_NUMBER", optionalInt(variables, "MSNUMBER", 1, 1), 1);
         return new InstanceEnvironment(
                 new BrokerAddress(url),
                 service,
                 number,
-                number(variables, "AION_SCALE", 0, 1),
-                optional(variables, "AION_QUEUE", Names.beforeQueue(service, number)),
-                optional(variables, "AION_EXCHANGE", Names.after(service)),
-                optional(variables, "DEVICE_NAME", ""),
-                optional(variables, "AION_ORDER", "").equals("strict"),
-                Path.of(optional(variables, "AION_HOME", DEFAULT_HOME)),
-                optional(variables, "AION_KANBAN_URL", ""),
-                cache(variables),
-                cycle(variables),
-                InMemoryKeys.read(optional(variables, InMemoryKeys.VARIABLE, "{}"))
+                optionalInt(variables, "AION_SCALE", 0, 1),
+                optionalString(variables, "AION_QUEUE", Names.beforeQueue(service, number)),
+                optionalString(variables, "AION_EXCHANGE", Names.afterExchange(service)),
+                optionalString(variables, "DEVICE_NAME", ""),
+                optionalString(variables, "AION_ORDER", "").equals("strict"),
+                Path.of(optionalString(variables, "AION_HOME", DEFAULT_HOME)),
+                optionalString(variables, "AION_KANBAN_URL", ""),
+                readCacheSettings(variables),
+                readCycle(variables),
+                InMemoryKeys.parse(optionalString(variables, InMemoryKeys.VARIABLE, "{}"))
                         .entries(),
-                optional(variables, "AION_MULTIPLE", "").equals("true"));
+                optionalString(variables, "AION_MULTIPLE", "").equals("true"));
     }
 
     /** Returns the folder for this instance's files, {@code <home>/Data/<service>_<number>}. */
     public Path dataPath() {
-        return home.resolve("Data").resolve(folder());
+        return home.resolve("Data").resolve(folderName());
     }
 
     /** Returns the name of this instance's data folder. */
-    String folder() {
+    String folderName() {
         return service + "_" + number;
     }
 
@@ -197,11 +197,11 @@ public record InstanceEnvironment(
      */
     boolean hasShortCycle() {
         return cycle.compareTo(Duration.ZERO) > 0
-                && cycle.compareTo(Duration.of(ShortCycle.MICROS, ChronoUnit.MICROS)) <= 0;
+                && cycle.compareTo(Duration.of(ShortCycle.MAX_MICROS, ChronoUnit.MICROS)) <= 0;
     }
 
-    private static Duration cycle(Function<String, @Nullable String> variables) {
-        String micros = optional(variables, "AION_CYCLE_MICROS", "0");
+    private static Duration readCycle(Function<String, @Nullable String> variables) {
+        String micros = optionalString(variables, "AION_CYCLE_MICROS", "0");
         if (!micros.matches("[0-9]{1,18}")) {
             throw new IllegalArgumentException("the environment variable AION_CYCLE_MICROS is '" + micros
                     + "'; it must be a whole number of microseconds");
@@ -209,17 +209,17 @@ public record InstanceEnvironment(
         return Duration.of(Long.parseLong(micros), ChronoUnit.MICROS);
     }
 
-    private static CacheSettings cache(Function<String, @Nullable String> variables) {
+    private static CacheSettings readCacheSettings(Function<String, @Nullable String> variables) {
         return new CacheSettings(
-                optional(variables, "REDIS_HOST", ""),
-                number(variables, "REDIS_PORT", CacheSettings.PORT, 1),
-                number(variables, "AION_PAYLOAD_IN_CACHE", CacheSettings.PAYLOAD_IN_CACHE, 0),
+                optionalString(variables, "REDIS_HOST", ""),
+                optionalInt(variables, "REDIS_PORT", CacheSettings.PORT, 1),
+                optionalInt(variables, "AION_PAYLOAD_IN_CACHE", CacheSettings.PAYLOAD_IN_CACHE, 0),
                 Duration.ofSeconds(
-                        number(variables, "AION_PAYLOAD_KEEP", (int) CacheSettings.PAYLOAD_KEEP.toSeconds(), 1)));
+                        optionalInt(variables, "AION_PAYLOAD_KEEP", (int) CacheSettings.PAYLOAD_KEEP.toSeconds(), 1)));
     }
 
-    private static String required(Function<String, @Nullable String> variables, String name, String hint) {
-        String value = optional(variables, name, "");
+    private static String requiredString(Function<String, @Nullable String> variables, String name, String hint) {
+        String value = optionalString(variables, name, "");
         if (value.isEmpty()) {
             throw new IllegalArgumentException("the environment variable " + name + " is not set: AION sets it for the"
                     + " microservices it starts; to run one by hand set it to " + hint);
@@ -227,13 +227,13 @@ public record InstanceEnvironment(
         return value;
     }
 
-    private static String optional(Function<String, @Nullable String> variables, String name, String fallback) {
+    private static String optionalString(Function<String, @Nullable String> variables, String name, String fallback) {
         String value = variables.apply(name);
         return value == null || value.isBlank() ? fallback : value.strip();
     }
 
-    private static int number(Function<String, @Nullable String> variables, String name, int fallback, int min) {
-        String value = optional(variables, name, "");
+    private static int optionalInt(Function<String, @Nullable String> variables, String name, int fallback, int min) {
+        String value = optionalString(variables, name, "");
         if (value.isEmpty()) {
             return fallback;
         }

@@ -51,9 +51,9 @@ public final class MicroserviceClient implements AutoCloseable {
     /**
      * The format of {@code startAt} in aion-core, AION's predecessor in Go. aion-core always writes the offset +09:00.
      */
-    private static final DateTimeFormatter START_AT = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx");
+    private static final DateTimeFormatter START_AT_FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx");
 
-    private static final ZoneOffset ORIGINAL_OFFSET = ZoneOffset.ofHours(9);
+    private static final ZoneOffset AION_CORE_OFFSET = ZoneOffset.ofHours(9);
 
     /**
      * How long to collect receipts into one message if kanban arrive every few milliseconds (a short cycle). A receipt
@@ -67,7 +67,7 @@ public final class MicroserviceClient implements AutoCloseable {
     private final BrokerConnection sendConnection;
     private final BrokerConnection receiveConnection;
     private final KanbanSender sender;
-    private final OutputSender outputs;
+    private final OutputSender outputSender;
     private final Cache cache;
     private final Payloads payloads;
     private final FlowStarter flowStarter;
@@ -81,31 +81,31 @@ public final class MicroserviceClient implements AutoCloseable {
             SenderSettings settings,
             Clock clock,
             SendHook hook,
-            BiFunction<BrokerAddress, String, BrokerConnection> open) {
+            BiFunction<BrokerAddress, String, BrokerConnection> connectionOpener) {
         this.environment = environment;
         this.clock = clock;
-        String name = Names.instance(environment.service(), environment.number());
+        String instanceName = Names.instanceName(environment.service(), environment.number());
         cache = Cache.at(environment.cache());
-        payloads = new Payloads(environment.folder(), environment.home(), cache, environment.cache(), clock);
-        sendConnection = open.apply(environment.broker(), name + " send");
+        payloads = new Payloads(environment.folderName(), environment.home(), cache, environment.cache(), clock);
+        sendConnection = connectionOpener.apply(environment.broker(), instanceName + " send");
         // With a short cycle, consume on the socket's thread, which saves a thread switch per kanban.
         receiveConnection = environment.hasShortCycle()
-                ? BrokerConnection.openDirect(environment.broker(), name + " receive")
-                : open.apply(environment.broker(), name + " receive");
+                ? BrokerConnection.openDirect(environment.broker(), instanceName + " receive")
+                : connectionOpener.apply(environment.broker(), instanceName + " receive");
         sender = KanbanSender.open(
                 sendConnection,
                 settings.withWaitForExchange(true).withStrictOrder(settings.strictOrder() || environment.strictOrder()),
                 clock);
         // Kanban for in-memory queues bypass the log, so a second sender writes copies of them to the log.
-        outputs = environment.inMemory().containsValue(true)
+        outputSender = environment.inMemory().containsValue(true)
                 ? OutputSender.inMemory(
                         sender,
                         KanbanSender.open(
-                                environment.broker(), name + " log", settings.withWaitForExchange(true), clock),
+                                environment.broker(), instanceName + " log", settings.withWaitForExchange(true), clock),
                         new InMemoryKeys(environment.inMemory()),
                         new Names.Instance(environment.service(), environment.number()))
                 : OutputSender.persistent(sender);
-        flowStarter = new FlowStarter(environment, outputs, payloads, clock, hook);
+        flowStarter = new FlowStarter(environment, outputSender, payloads, clock, hook);
     }
 
     /**
@@ -117,7 +117,7 @@ public final class MicroserviceClient implements AutoCloseable {
     public static MicroserviceClient connect() {
         MicroserviceClient client = connect(InstanceEnvironment.current(), SenderSettings.DEFAULT, Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(client::close, "close-kanban"));
-        Signals.install();
+        ShutdownSignals.install();
         return client;
     }
 
@@ -126,7 +126,7 @@ public final class MicroserviceClient implements AutoCloseable {
      * method only if you close the client yourself.
      */
     public static void endAtSecondSignal() {
-        Signals.install();
+        ShutdownSignals.install();
     }
 
     /**
@@ -149,7 +149,7 @@ public final class MicroserviceClient implements AutoCloseable {
      */
     public static MicroserviceClient unconnected(InstanceEnvironment environment, SendHook hook) {
         return new MicroserviceClient(
-                environment, SenderSettings.DEFAULT, Clock.systemUTC(), hook, BrokerConnection::closed);
+                environment, SenderSettings.DEFAULT, Clock.systemUTC(), hook, BrokerConnection::neverConnecting);
     }
 
     /**
@@ -174,7 +174,7 @@ public final class MicroserviceClient implements AutoCloseable {
         // In-memory queues override this with a larger prefetch.
         int prefetch = environment.multiple() ? 1 : reader.maxPrefetch();
         return settings.withReader(
-                reader.withMaxPrefetch(environment.inMemory().isEmpty() ? prefetch : OutputSender.PREFETCH));
+                reader.withMaxPrefetch(environment.inMemory().isEmpty() ? prefetch : OutputSender.IN_MEMORY_PREFETCH));
     }
 
     /**
@@ -189,7 +189,7 @@ public final class MicroserviceClient implements AutoCloseable {
         }
         receiver = KanbanReceiver.open(
                 receiveConnection,
-                outputs,
+                outputSender,
                 environment.queue(),
                 settings,
                 withLogContext(handler),
@@ -201,7 +201,7 @@ public final class MicroserviceClient implements AutoCloseable {
     /** Returns how long receipts are collected before they are sent together. */
     private Duration receiptDelay() {
         if (!environment.inMemory().isEmpty()) {
-            return OutputSender.GATHER;
+            return OutputSender.LOG_BATCH_DELAY;
         }
         return environment.hasShortCycle() ? SHORT_CYCLE_RECEIPT_DELAY : Duration.ZERO;
     }
@@ -266,7 +266,7 @@ public final class MicroserviceClient implements AutoCloseable {
      * start time, data path and instance number are set.
      */
     public Kanban firstKanban() {
-        String startAt = START_AT.format(OffsetDateTime.ofInstant(clock.instant(), ORIGINAL_OFFSET));
+        String startAt = START_AT_FORMAT.format(OffsetDateTime.ofInstant(clock.instant(), AION_CORE_OFFSET));
         return Kanban.empty()
                 .withTimes(startAt, "")
                 .withProcessNumber(environment.number())
@@ -292,9 +292,9 @@ public final class MicroserviceClient implements AutoCloseable {
      * @throws KanbanRefused as for {@link #send(Kanban)}, and if a payload is too large or has an invalid name
      * @throws RuntimeException if a payload cannot be written, in which case nothing is sent
      */
-    public CompletableFuture<Void> send(Kanban kanban, Map<String, ? extends Payload> attached)
+    public CompletableFuture<Void> send(Kanban kanban, Map<String, ? extends Payload> payloadsByName)
             throws InterruptedException {
-        return flowStarter.send(kanban, attached);
+        return flowStarter.send(kanban, payloadsByName);
     }
 
     /** Waits until the client is closed, by the shutdown of the process or by another thread. */
@@ -342,7 +342,7 @@ public final class MicroserviceClient implements AutoCloseable {
             try {
                 stopReceiving();
                 sender.close();
-                outputs.close();
+                outputSender.close();
                 payloads.close();
                 cache.close();
                 closeStaticKanban();
@@ -364,7 +364,7 @@ public final class MicroserviceClient implements AutoCloseable {
 
     /** Waits for the thread that is already closing the client. */
     private void awaitClosed() {
-        Threads.untilInterrupted(closed::await);
+        Threads.runUntilInterrupted(closed::await);
     }
 
     private synchronized @Nullable KanbanReceiver receiver() {

@@ -1,6 +1,6 @@
 package io.aion.client;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.messaging.connection.UriText;
@@ -44,12 +44,12 @@ public final class StaticKanban implements AutoCloseable {
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final int PAGE_SIZE = 1_000;
-    private static final int OK = 200;
-    private static final int CREATED = 201;
-    private static final int NO_CONTENT = 204;
-    private static final String DATA = "data: ";
+    private static final int HTTP_OK = 200;
+    private static final int HTTP_CREATED = 201;
+    private static final int HTTP_NO_CONTENT = 204;
+    private static final String SSE_DATA_PREFIX = "data: ";
 
-    private final URI base;
+    private final URI baseUri;
     private final Duration idleTimeout;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
@@ -57,14 +57,14 @@ public final class StaticKanban implements AutoCloseable {
     /**
      * Creates a client.
      *
-     * @param base status-kanban's address, {@code AION_KANBAN_URL}
+     * @param baseUri status-kanban's address, {@code AION_KANBAN_URL}
      */
-    public StaticKanban(URI base) {
-        this(base, IDLE_TIMEOUT);
+    public StaticKanban(URI baseUri) {
+        this(baseUri, IDLE_TIMEOUT);
     }
 
-    StaticKanban(URI base, Duration idleTimeout) {
-        this.base = base;
+    StaticKanban(URI baseUri, Duration idleTimeout) {
+        this.baseUri = baseUri;
         this.idleTimeout = idleTimeout;
     }
 
@@ -72,15 +72,15 @@ public final class StaticKanban implements AutoCloseable {
      * Stores a value.
      *
      * @return its ID
-     * @throws BadKanban if it exceeds 1 MiB or another limit
+     * @throws InvalidKanbanException if it exceeds 1 MiB or another limit
      * @throws IOException if status-kanban is unreachable or refuses the value, for example because the topic is full
      */
     public String keep(String topic, Kanban kanban) throws IOException, InterruptedException {
-        HttpRequest request = request(topic, "")
-                .header("Content-Type", KanbanCodec.JSON)
+        HttpRequest request = newRequest(topic, "")
+                .header("Content-Type", KanbanCodec.JSON_CONTENT_TYPE)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(KanbanCodec.toJson(kanban)))
                 .build();
-        return StaticKanbanJson.parseOne(send(request, CREATED)).id();
+        return StaticKanbanJson.parseOne(send(request, HTTP_CREATED)).id();
     }
 
     /**
@@ -89,16 +89,16 @@ public final class StaticKanban implements AutoCloseable {
      * @throws IOException if status-kanban or its Redis is unreachable
      */
     public List<Kept> list(String topic) throws IOException, InterruptedException {
-        List<Kept> all = new ArrayList<>();
+        List<Kept> values = new ArrayList<>();
         List<Kept> page;
         do {
-            String after =
-                    all.isEmpty() ? "" : "&after=" + all.get(all.size() - 1).id();
+            String afterParameter =
+                    values.isEmpty() ? "" : "&after=" + values.get(values.size() - 1).id();
             page = StaticKanbanJson.parseList(
-                    send(request(topic, "?limit=" + PAGE_SIZE + after).GET().build(), OK));
-            all.addAll(page);
+                    send(newRequest(topic, "?limit=" + PAGE_SIZE + afterParameter).GET().build(), HTTP_OK));
+            values.addAll(page);
         } while (page.size() == PAGE_SIZE);
-        return all;
+        return values;
     }
 
     /**
@@ -107,7 +107,7 @@ public final class StaticKanban implements AutoCloseable {
      * @throws IOException as for {@link #list}
      */
     public void delete(String topic, String id) throws IOException, InterruptedException {
-        send(request(topic, "/" + UriText.encode(id)).DELETE().build(), NO_CONTENT);
+        send(newRequest(topic, "/" + UriText.encode(id)).DELETE().build(), HTTP_NO_CONTENT);
     }
 
     /**
@@ -122,22 +122,22 @@ public final class StaticKanban implements AutoCloseable {
         HttpResponse<InputStream> response = withTimeout(() -> http.send(request, BodyHandlers.ofInputStream()));
         // Close the stream and not the reader, whose close() would wait for a blocked readLine().
         try (InputStream body = response.body()) {
-            BufferedReader lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
-            if (response.statusCode() != OK) {
+            BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
+            if (response.statusCode() != HTTP_OK) {
                 throw httpError(
-                        response.statusCode(), withTimeout(() -> lines.lines().collect(Collectors.joining(" "))));
+                        response.statusCode(), withTimeout(() -> reader.lines().collect(Collectors.joining(" "))));
             }
-            for (Optional<String> line = next(lines); line.isPresent(); line = next(lines)) {
-                if (line.get().startsWith(DATA)) {
+            for (Optional<String> line = readLine(reader); line.isPresent(); line = readLine(reader)) {
+                if (line.get().startsWith(SSE_DATA_PREFIX)) {
                     consumer.accept(StaticKanbanJson.parseOne(
-                            line.get().substring(DATA.length()).getBytes(StandardCharsets.UTF_8)));
+                            line.get().substring(SSE_DATA_PREFIX.length()).getBytes(StandardCharsets.UTF_8)));
                 }
             }
         }
     }
 
-    private Optional<String> next(BufferedReader lines) throws IOException, InterruptedException {
-        return withTimeout(() -> Optional.ofNullable(lines.readLine()));
+    private Optional<String> readLine(BufferedReader reader) throws IOException, InterruptedException {
+        return withTimeout(() -> Optional.ofNullable(reader.readLine()));
     }
 
     /** Runs a blocking read with the idle timeout. Time spent in the consumer does not count. */
@@ -147,7 +147,7 @@ public final class StaticKanban implements AutoCloseable {
         try {
             return task.get(idleTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("status-kanban at " + base + " was silent for " + idleTimeout.toSeconds() + " s", e);
+            throw new IOException("status-kanban at " + baseUri + " was silent for " + idleTimeout.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
         } finally {
@@ -164,23 +164,23 @@ public final class StaticKanban implements AutoCloseable {
         }
     }
 
-    private HttpRequest.Builder request(String topic, String suffix) {
+    private HttpRequest.Builder newRequest(String topic, String suffix) {
         return HttpRequest.newBuilder(uri(topic, suffix)).timeout(REQUEST_TIMEOUT);
     }
 
     private URI uri(String topic, String suffix) {
-        return base.resolve("/api/static/" + UriText.encode(topic) + suffix);
+        return baseUri.resolve("/api/static/" + UriText.encode(topic) + suffix);
     }
 
-    private byte[] send(HttpRequest request, int expected) throws IOException, InterruptedException {
+    private byte[] send(HttpRequest request, int expectedStatus) throws IOException, InterruptedException {
         HttpResponse<byte[]> response = http.send(request, BodyHandlers.ofByteArray());
-        if (response.statusCode() != expected) {
+        if (response.statusCode() != expectedStatus) {
             throw httpError(response.statusCode(), new String(response.body(), StandardCharsets.UTF_8));
         }
         return response.body();
     }
 
-    private IOException httpError(int code, String body) {
-        return new IOException("status-kanban at " + base + " answered " + code + ": " + body);
+    private IOException httpError(int status, String body) {
+        return new IOException("status-kanban at " + baseUri + " answered " + status + ": " + body);
     }
 }

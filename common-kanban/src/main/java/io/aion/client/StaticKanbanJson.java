@@ -2,7 +2,7 @@ package io.aion.client;
 
 import io.aion.client.StaticKanban.Kept;
 import io.aion.json.JsonErrors;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -34,17 +34,17 @@ final class StaticKanbanJson {
 
     /** Parses an object with {@code id} and an optional {@code kanban}, or an array of such objects. */
     static List<Kept> parseList(byte[] json) {
-        List<Kept> all = new ArrayList<>();
+        List<Kept> entries = new ArrayList<>();
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
             for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
                 if (token == JsonToken.START_OBJECT) {
-                    all.add(readEntry(in));
+                    entries.add(readEntry(in));
                 }
             }
         } catch (JacksonException e) {
-            throw new BadKanban("status-kanban's answer is not JSON: " + JsonErrors.describe(e));
+            throw new InvalidKanbanException("status-kanban's answer is not JSON: " + JsonErrors.describe(e));
         }
-        return all;
+        return entries;
     }
 
     private static Kept readEntry(JsonParser in) {
@@ -55,7 +55,7 @@ final class StaticKanbanJson {
             if (name.equals("id")) {
                 id = in.getString();
             } else if (name.equals("kanban")) {
-                kanban = KanbanCodec.decode(KanbanCodec.JSON, copy(in), KanbanLimits.GRPC)
+                kanban = KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, copyCurrentValue(in), KanbanLimits.GRPC)
                         .kanban();
             } else {
                 in.skipChildren();
@@ -65,7 +65,7 @@ final class StaticKanbanJson {
     }
 
     /** Copies the current value to a separate document, so that {@link KanbanCodec} can parse it with its limits. */
-    private static byte[] copy(JsonParser in) {
+    private static byte[] copyCurrentValue(JsonParser in) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             out.copyCurrentStructureExact(in);

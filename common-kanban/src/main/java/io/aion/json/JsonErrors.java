@@ -24,9 +24,9 @@ public final class JsonErrors {
     public static String describe(JacksonException e) {
         String message =
                 JACKSON_DETAILS.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
-        TokenStreamLocation at = e.getLocation();
-        return at == null || at.getLineNr() < 1
+        TokenStreamLocation location = e.getLocation();
+        return location == null || location.getLineNr() < 1
                 ? message
-                : message + " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
+                : message + " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
     }
 }

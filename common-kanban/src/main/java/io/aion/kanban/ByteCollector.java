@@ -15,14 +15,14 @@ final class ByteCollector extends OutputStream {
     }
 
     @Override
-    public void write(byte[] from, int offset, int length) {
+    public void write(byte[] source, int offset, int length) {
         if (size == 0) {
-            bytes = Arrays.copyOfRange(from, offset, offset + length);
+            bytes = Arrays.copyOfRange(source, offset, offset + length);
         } else {
             if (size + length > bytes.length) {
                 bytes = Arrays.copyOf(bytes, Math.max(size + length, 2 * bytes.length));
             }
-            System.arraycopy(from, offset, bytes, size, length);
+            System.arraycopy(source, offset, bytes, size, length);
         }
         size += length;
     }

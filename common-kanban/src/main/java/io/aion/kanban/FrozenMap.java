@@ -10,22 +10,22 @@ import org.jspecify.annotations.Nullable;
 final class FrozenMap extends AbstractMap<String, @Nullable Object> {
 
     private final Map<String, @Nullable Object> values;
-    private final @Nullable Record source;
+    private final @Nullable Record sourceRecord;
 
     /** Takes ownership of a map whose values are already immutable. */
     FrozenMap(Map<String, @Nullable Object> values) {
         this(values, null);
     }
 
-    FrozenMap(Map<String, @Nullable Object> values, @Nullable Record source) {
+    FrozenMap(Map<String, @Nullable Object> values, @Nullable Record sourceRecord) {
         this.values = Collections.unmodifiableMap(values);
-        this.source = source;
+        this.sourceRecord = sourceRecord;
     }
 
     /** Returns the record from which this map was created, or null. */
     @Nullable
-    Record source() {
-        return source;
+    Record sourceRecord() {
+        return sourceRecord;
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class JsonValues {
      * Encodes a value. The limit on the total size does not apply.
      *
      * @param name the value's name, for error messages
-     * @throws BadKanban if it is not a JSON value, or exceeds another limit
+     * @throws InvalidKanbanException if it is not a JSON value, or exceeds another limit
      */
     public static byte[] write(String name, @Nullable Object value, KanbanLimits limits) {
         // Wrapping the value in a kanban normalizes it like metadata: for example, a record becomes a map.
@@ -33,7 +33,7 @@ public final class JsonValues {
                 Kanban.of(Collections.singletonMap(name, value)).metadata().get(name);
         ByteCollector bytes = new ByteCollector();
         try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
-            KanbanJsonWriter.value(out, name, frozen, limits);
+            KanbanJsonWriter.writeValue(out, name, frozen, limits);
         }
         return bytes.toArray();
     }
@@ -44,7 +44,7 @@ public final class JsonValues {
      */
     public static boolean isPlain(@Nullable Object value) {
         if (value instanceof Map<?, ?> map) {
-            return !(map instanceof FrozenMap frozen && frozen.source() != null) && allPlain(map.values());
+            return !(map instanceof FrozenMap frozen && frozen.sourceRecord() != null) && allPlain(map.values());
         }
         return value instanceof List<?> list
                 ? allPlain(list)
@@ -64,28 +64,28 @@ public final class JsonValues {
      * Copies a value, and replaces each non-null leaf with the function's result. A map that was created from a Java
      * record counts as a leaf: the function receives the original record.
      */
-    public static @Nullable Object replace(@Nullable Object value, Function<Object, @Nullable Object> replacement) {
-        if (value instanceof FrozenMap map && map.source() != null) {
-            return replacement.apply(map.source());
+    public static @Nullable Object mapLeaves(@Nullable Object value, Function<Object, @Nullable Object> mapper) {
+        if (value instanceof FrozenMap map && map.sourceRecord() != null) {
+            return mapper.apply(map.sourceRecord());
         } else if (value instanceof Map<?, ?> map) {
             Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
-            map.forEach((key, inner) -> copy.put(key, replace(inner, replacement)));
+            map.forEach((key, element) -> copy.put(key, mapLeaves(element, mapper)));
             return copy;
         } else if (value instanceof List<?> list) {
-            return list.stream().map(inner -> replace(inner, replacement)).toList();
+            return list.stream().map(element -> mapLeaves(element, mapper)).toList();
         }
-        return value == null ? null : replacement.apply(value);
+        return value == null ? null : mapper.apply(value);
     }
 
-    /** Decodes a value, with immutable lists and maps. Throws {@link BadKanban} if the JSON is invalid. */
+    /** Decodes a value, with immutable lists and maps. Throws {@link InvalidKanbanException} if the JSON is invalid. */
     public static @Nullable Object read(byte[] json) {
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
             if (in.nextToken() == null) {
-                throw new BadKanban("the value is empty");
+                throw new InvalidKanbanException("the value is empty");
             }
-            return KanbanJsonReader.value(in);
+            return KanbanJsonReader.readValue(in);
         } catch (JacksonException ignored) {
-            throw new BadKanban("the value is not valid JSON");
+            throw new InvalidKanbanException("the value is not valid JSON");
         }
     }
 }

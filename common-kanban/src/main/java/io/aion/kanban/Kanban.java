@@ -176,7 +176,7 @@ public record Kanban(
             return freeze(map);
         } else if (value instanceof List<?> list && !(list instanceof FrozenList)) {
             List<@Nullable Object> copy = new ArrayList<>(list.size());
-            list.forEach(inner -> copy.add(freezeValue(inner)));
+            list.forEach(element -> copy.add(freezeValue(element)));
             return new FrozenList(copy);
         }
         return value instanceof Record record ? freeze(record) : value;

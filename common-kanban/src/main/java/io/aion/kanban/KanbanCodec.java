@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class KanbanCodec {
 
     /** Content type of the JSON form. */
-    public static final String JSON = "application/json";
+    public static final String JSON_CONTENT_TYPE = "application/json";
     /** Content type of the protobuf form. */
-    public static final String PROTOBUF = "application/x-protobuf";
+    public static final String PROTOBUF_CONTENT_TYPE = "application/x-protobuf";
 
     private KanbanCodec() {}
 
@@ -28,34 +28,34 @@ public final class KanbanCodec {
      * @param kanban the kanban; a foreign body appears in its metadata
      * @param foreign whether the body is not a kanban in either encoding. AION forwards such a body unchanged
      */
-    public record Decoded(Kanban kanban, boolean foreign) {}
+    public record DecodedBody(Kanban kanban, boolean foreign) {}
 
-    /** Encodes a kanban as JSON. Throws {@link BadKanban} if it exceeds {@link KanbanLimits#STANDARD}. */
+    /** Encodes a kanban as JSON. Throws {@link InvalidKanbanException} if it exceeds {@link KanbanLimits#STANDARD}. */
     public static byte[] toJson(Kanban kanban) {
         return toJson(kanban, KanbanLimits.STANDARD);
     }
 
-    /** Encodes all fields of a kanban as JSON. Throws {@link BadKanban} if it exceeds the limits. */
+    /** Encodes all fields of a kanban as JSON. Throws {@link InvalidKanbanException} if it exceeds the limits. */
     public static byte[] toJson(Kanban kanban, KanbanLimits limits) {
         return KanbanJsonWriter.write(kanban, limits);
     }
 
     /** Reads the JSON form within {@link KanbanLimits#STANDARD}; see {@link #decode(String, byte[], KanbanLimits)}. */
     public static Kanban fromJson(byte[] json) {
-        return decode(JSON, json, KanbanLimits.STANDARD).kanban();
+        return decode(JSON_CONTENT_TYPE, json, KanbanLimits.STANDARD).kanban();
     }
 
-    /** Converts a kanban to protobuf. Throws {@link BadKanban} if the metadata contains a non-JSON value. */
+    /** Converts a kanban to protobuf. Throws {@link InvalidKanbanException} if the metadata contains a non-JSON value. */
     public static StatusKanban toProto(Kanban kanban) {
-        return ProtoCodec.write(kanban);
+        return ProtoCodec.toMessage(kanban);
     }
 
     /**
-     * Throws {@link BadKanban} if the kanban exceeds protobuf's default nesting limit of 100 messages, which would
+     * Throws {@link InvalidKanbanException} if the kanban exceeds protobuf's default nesting limit of 100 messages, which would
      * abort a gRPC client's stream. A kanban within {@link KanbanLimits#maxDepth} can still fail, because each metadata
      * object counts as three messages, and each list as two.
      */
-    public static void checkForGrpc(Kanban kanban) {
+    public static void checkGrpcNesting(Kanban kanban) {
         ProtoCodec.checkNesting(kanban);
     }
 
@@ -63,14 +63,14 @@ public final class KanbanCodec {
      * Returns the first metadata key with an integer that gRPC would round to a double, or null. Send such numbers as
      * strings to keep their digits.
      */
-    public static @Nullable String roundedByGrpc(Kanban kanban) {
+    public static @Nullable String findKeyRoundedByGrpc(Kanban kanban) {
         return ProtoCodec.firstRoundedKey(kanban.metadata());
     }
 
-    /** Converts a message that gRPC has parsed. Throws {@link BadKanban} if it exceeds the limits. */
+    /** Converts a message that gRPC has parsed. Throws {@link InvalidKanbanException} if it exceeds the limits. */
     public static Kanban fromProto(StatusKanban message, KanbanLimits limits) {
         limits.checkBytes(message.getSerializedSize());
-        return ProtoCodec.read(message, limits);
+        return ProtoCodec.fromMessage(message, limits);
     }
 
     /** Converts a message that gRPC has parsed, within {@link KanbanLimits#GRPC}. */
@@ -79,30 +79,30 @@ public final class KanbanCodec {
     }
 
     /** Calls {@link #decode(String, byte[], KanbanLimits)} with {@link KanbanLimits#STANDARD}. */
-    public static Decoded decode(@Nullable String contentType, byte[] body) {
+    public static DecodedBody decode(@Nullable String contentType, byte[] body) {
         return decode(contentType, body, KanbanLimits.STANDARD);
     }
 
     /**
      * Decodes a body according to its content type. A body is foreign if it is JSON without any field of
      * {@code StatusKanban}, or is in another format. Extra JSON members are added to the metadata, as
-     * docs/clients/amqp.md specifies. Throws {@link BadKanban} if the body does not match its content type, exceeds a
+     * docs/clients/amqp.md specifies. Throws {@link InvalidKanbanException} if the body does not match its content type, exceeds a
      * limit, or has a field of the wrong type.
      */
-    public static Decoded decode(@Nullable String contentType, byte[] body, KanbanLimits limits) {
+    public static DecodedBody decode(@Nullable String contentType, byte[] body, KanbanLimits limits) {
         return decode(contentType, body, limits, false);
     }
 
     /**
-     * Decodes a body. With {@code exact}, a JSON number with a fraction or an exponent becomes a {@code BigDecimal}.
+     * Decodes a body. With {@code exactDecimals}, a JSON number with a fraction or an exponent becomes a {@code BigDecimal}.
      */
-    public static Decoded decode(@Nullable String contentType, byte[] body, KanbanLimits limits, boolean exact) {
+    public static DecodedBody decode(@Nullable String contentType, byte[] body, KanbanLimits limits, boolean exactDecimals) {
         limits.checkBytes(body.length);
         String type = contentType == null ? "" : mediaType(contentType);
         return switch (type) {
-            case JSON -> ForeignBody.decodeJson(body, limits, exact);
-            case PROTOBUF, "application/protobuf" -> new Decoded(ProtoCodec.parse(body, limits), false);
-            default -> ForeignBody.decodeOther(type, body, limits, exact);
+            case JSON_CONTENT_TYPE -> ForeignBody.decodeJson(body, limits, exactDecimals);
+            case PROTOBUF_CONTENT_TYPE, "application/protobuf" -> new DecodedBody(ProtoCodec.parse(body, limits), false);
+            default -> ForeignBody.decodeUnknownType(type, body, limits, exactDecimals);
         };
     }
 
@@ -111,26 +111,26 @@ public final class KanbanCodec {
      * fields.
      *
      * @param body a body that {@link #decode(String, byte[], KanbanLimits)} accepts and that is not foreign
-     * @param metadata the metadata entries to replace
+     * @param metadataReplacements the metadata entries to replace
      */
     public static byte[] withPaths(
             @Nullable String contentType,
             byte[] body,
             String dataPath,
             List<String> fileList,
-            Map<String, ? extends @Nullable Object> metadata) {
+            Map<String, ? extends @Nullable Object> metadataReplacements) {
         String type = contentType == null ? "" : mediaType(contentType);
-        return type.equals(JSON) || (type.isEmpty() && ForeignBody.looksLikeJson(body))
-                ? JsonPaths.replace(body, dataPath, fileList, metadata)
-                : ProtoCodec.withPaths(body, dataPath, fileList, metadata);
+        return type.equals(JSON_CONTENT_TYPE) || (type.isEmpty() && ForeignBody.looksLikeJson(body))
+                ? JsonFilePathRewriter.replacePaths(body, dataPath, fileList, metadataReplacements)
+                : ProtoCodec.withPaths(body, dataPath, fileList, metadataReplacements);
     }
 
     private static String mediaType(String contentType) {
-        if (contentType.equals(JSON)) {
-            return JSON;
+        if (contentType.equals(JSON_CONTENT_TYPE)) {
+            return JSON_CONTENT_TYPE;
         }
-        int parameters = contentType.indexOf(';');
-        String type = parameters < 0 ? contentType : contentType.substring(0, parameters);
+        int semicolon = contentType.indexOf(';');
+        String type = semicolon < 0 ? contentType : contentType.substring(0, semicolon);
         return type.strip().toLowerCase(Locale.ROOT);
     }
 }

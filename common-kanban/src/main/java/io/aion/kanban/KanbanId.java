@@ -19,12 +19,12 @@ public final class KanbanId {
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int RANDOM_BYTES = 10;
-    private static final Pattern VERSION_7 = Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-7[-\\p{XDigit}]{21}");
+    private static final Pattern UUID_V7_PATTERN = Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-7[-\\p{XDigit}]{21}");
 
     private KanbanId() {}
 
     /** Returns a new ID for the first kanban of a flow. */
-    public static String first(Clock clock) {
+    public static String newFlowId(Clock clock) {
         // Draw all random bytes in one call, which is the most expensive step.
         byte[] bytes = new byte[RANDOM_BYTES];
         RANDOM.nextBytes(bytes);
@@ -38,13 +38,13 @@ public final class KanbanId {
     /**
      * Derives the ID of an output deterministically.
      *
-     * @param parent the ID of the input kanban, or of the first input if there are several
-     * @param number the number of the service's instance
-     * @param ordinal the zero-based index of the output
+     * @param parentId the ID of the input kanban, or of the first input if there are several
+     * @param instanceNumber the number of the service's instance
+     * @param outputIndex the zero-based index of the output
      */
-    public static String derived(String parent, String service, int number, int ordinal) {
+    public static String derive(String parentId, String service, int instanceNumber, int outputIndex) {
         MessageDigest digest = sha256();
-        byte[] text = (parent + '\0' + service + '\0' + number + '\0' + ordinal).getBytes(StandardCharsets.UTF_8);
+        byte[] text = (parentId + '\0' + service + '\0' + instanceNumber + '\0' + outputIndex).getBytes(StandardCharsets.UTF_8);
         ByteBuffer hash = ByteBuffer.wrap(digest.digest(text));
         // Take the first 128 bits of the hash, and set version 8 and the variant bits 10.
         long high = (hash.getLong() & 0xFFFF_FFFF_FFFF_0FFFL) | 0x8000L;
@@ -53,10 +53,10 @@ public final class KanbanId {
     }
 
     /** Returns the start time of a flow in epoch milliseconds, or empty if its ID is not a UUIDv7. */
-    public static OptionalLong time(String flow) {
+    public static OptionalLong timestampMillis(String flowId) {
         // The first twelve hex digits, without the hyphen, are the timestamp.
-        return VERSION_7.matcher(flow).matches()
-                ? OptionalLong.of(Long.parseLong(flow.substring(0, 8) + flow.substring(9, 13), 16))
+        return UUID_V7_PATTERN.matcher(flowId).matches()
+                ? OptionalLong.of(Long.parseLong(flowId.substring(0, 8) + flowId.substring(9, 13), 16))
                 : OptionalLong.empty();
     }
 

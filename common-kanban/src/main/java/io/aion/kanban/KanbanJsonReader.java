@@ -20,16 +20,16 @@ import tools.jackson.core.json.JsonFactory;
 final class KanbanJsonReader {
 
     /** The maximum length of a number, which is enough for any double. */
-    private static final int MAX_NUMBER = 400;
+    private static final int MAX_NUMBER_LENGTH = 400;
 
     /** The length of {@code nextDeviceName}, the longest field name. The parser's limit on names is never set lower. */
-    private static final int LONGEST_FIELD = 14;
+    private static final int LONGEST_FIELD_NAME_LENGTH = 14;
 
-    private static final JsonFactory STANDARD = factory(KanbanLimits.STANDARD);
-    private static final JsonFactory GRPC = factory(KanbanLimits.GRPC);
+    private static final JsonFactory STANDARD_FACTORY = createFactory(KanbanLimits.STANDARD);
+    private static final JsonFactory GRPC_FACTORY = createFactory(KanbanLimits.GRPC);
 
     /** Thrown for a JSON syntax error, as opposed to valid JSON that is not a kanban. */
-    static final class NotJsonException extends BadKanban {
+    static final class NotJsonException extends InvalidKanbanException {
         private static final long serialVersionUID = 1L;
 
         NotJsonException(String reason) {
@@ -40,105 +40,105 @@ final class KanbanJsonReader {
     private final JsonParser in;
     private final KanbanLimits limits;
     /** Whether decimals are read as {@code BigDecimal} instead of {@code Double}. */
-    private final boolean exact;
+    private final boolean exactDecimals;
 
     private int valueCount;
 
-    private KanbanJsonReader(JsonParser in, KanbanLimits limits, boolean exact) {
-        this.exact = exact;
+    private KanbanJsonReader(JsonParser in, KanbanLimits limits, boolean exactDecimals) {
+        this.exactDecimals = exactDecimals;
         this.in = in;
         this.limits = limits;
     }
 
-    static KanbanCodec.Decoded read(byte[] json, KanbanLimits limits, boolean exact) {
-        return parse(json, limits, exact, reader -> reader.document(json));
+    static KanbanCodec.DecodedBody read(byte[] json, KanbanLimits limits, boolean exactDecimals) {
+        return parse(json, limits, exactDecimals, reader -> reader.readDocument(json));
     }
 
     /** Parses a JSON object as a plain map. */
-    static Map<String, @Nullable Object> members(byte[] json, KanbanLimits limits, boolean exact) {
-        return parse(json, limits, exact, KanbanJsonReader::object);
+    static Map<String, @Nullable Object> readMembers(byte[] json, KanbanLimits limits, boolean exactDecimals) {
+        return parse(json, limits, exactDecimals, KanbanJsonReader::readObject);
     }
 
-    private static <T> T parse(byte[] json, KanbanLimits limits, boolean exact, Function<KanbanJsonReader, T> read) {
+    private static <T> T parse(byte[] json, KanbanLimits limits, boolean exactDecimals, Function<KanbanJsonReader, T> readAction) {
         // Reuse the factories for the two predefined limits.
         JsonFactory factory =
-                limits == KanbanLimits.GRPC ? GRPC : limits == KanbanLimits.STANDARD ? STANDARD : factory(limits);
+                limits == KanbanLimits.GRPC ? GRPC_FACTORY : limits == KanbanLimits.STANDARD ? STANDARD_FACTORY : createFactory(limits);
         try (JsonParser in = factory.createParser(ObjectReadContext.empty(), json)) {
             if (in.nextToken() == null) {
                 throw new NotJsonException("the body is empty");
             }
-            T decoded = read.apply(new KanbanJsonReader(in, limits, exact));
+            T decoded = readAction.apply(new KanbanJsonReader(in, limits, exactDecimals));
             if (in.nextToken() != null) {
                 throw new NotJsonException(
-                        "the body continues after its JSON value, at " + position(in.currentTokenLocation()));
+                        "the body continues after its JSON value, at " + describeLocation(in.currentTokenLocation()));
             }
             return decoded;
         } catch (StreamConstraintsException e) {
-            throw new BadKanban(describeLimit(e, limits));
+            throw new InvalidKanbanException(describeLimit(e, limits));
         } catch (JacksonException e) {
             // Report only the location, because Jackson's message quotes the body.
-            throw new NotJsonException("the body is not valid JSON at " + position(e.getLocation()));
+            throw new NotJsonException("the body is not valid JSON at " + describeLocation(e.getLocation()));
         }
     }
 
     /** Reads the value at the parser's current token. */
-    static @Nullable Object value(JsonParser in) {
-        return new KanbanJsonReader(in, KanbanLimits.GRPC, false).value();
+    static @Nullable Object readValue(JsonParser in) {
+        return new KanbanJsonReader(in, KanbanLimits.GRPC, false).readValue();
     }
 
     /**
      * Reads the top-level value. A non-object, or an object with only unknown members, becomes the metadata of a kanban
      * that is flagged as foreign (third-party data).
      */
-    private KanbanCodec.Decoded document(byte[] json) {
+    private KanbanCodec.DecodedBody readDocument(byte[] json) {
         if (in.currentToken() != JsonToken.START_OBJECT) {
             Map<String, @Nullable Object> metadata = new LinkedHashMap<>();
-            metadata.put(ForeignBody.BODY, value());
-            return new KanbanCodec.Decoded(Kanban.of(metadata), true);
+            metadata.put(ForeignBody.BODY_KEY, readValue());
+            return new KanbanCodec.DecodedBody(Kanban.of(metadata), true);
         }
-        Fields fields = new Fields();
-        Map<String, @Nullable Object> others = new LinkedHashMap<>();
-        boolean onlyTimes = true;
+        KanbanFields fields = new KanbanFields();
+        Map<String, @Nullable Object> unknownMembers = new LinkedHashMap<>();
+        boolean hasOnlyTimeFields = true;
         for (String name = in.nextName(); name != null; name = in.nextName()) {
-            onlyTimes = onlyTimes && (name.equals("startAt") || name.equals("finishAt"));
-            if (!field(fields, name, in.nextToken())) {
-                others.put(name, value());
+            hasOnlyTimeFields = hasOnlyTimeFields && (name.equals("startAt") || name.equals("finishAt"));
+            if (!tryReadField(fields, name, in.nextToken())) {
+                unknownMembers.put(name, readValue());
             }
         }
-        if (fields.seen == 0 && !others.isEmpty()) {
-            return new KanbanCodec.Decoded(Kanban.of(new FrozenMap(others)), true);
+        if (fields.fieldCount == 0 && !unknownMembers.isEmpty()) {
+            return new KanbanCodec.DecodedBody(Kanban.of(new FrozenMap(unknownMembers)), true);
         }
-        Kanban kanban = fields.kanban();
+        Kanban kanban = fields.toKanban();
         // Unknown members are a third-party sender's data, and so is a body with only startAt or finishAt. Parse such a
         // body again to copy its members into the metadata.
-        boolean hasUserData = !others.isEmpty() || (onlyTimes && fields.seen > 0);
-        return new KanbanCodec.Decoded(
-                hasUserData ? ForeignBody.keepMembers(kanban, members(json, limits, exact)) : kanban, false);
+        boolean hasUserData = !unknownMembers.isEmpty() || (hasOnlyTimeFields && fields.fieldCount > 0);
+        return new KanbanCodec.DecodedBody(
+                hasUserData ? ForeignBody.copyMembersToMetadata(kanban, readMembers(json, limits, exactDecimals)) : kanban, false);
     }
 
     /**
      * Reads a field of {@code StatusKanban}, or returns false for another name. JSON null means absent, as in protobuf.
      */
-    private boolean field(Fields fields, String name, JsonToken token) {
+    private boolean tryReadField(KanbanFields fields, String name, JsonToken token) {
         switch (name) {
-            case "startAt" -> fields.startAt = text(name, token);
-            case "finishAt" -> fields.finishAt = text(name, token);
-            case "nextDeviceName" -> fields.nextDeviceName = text(name, token);
-            case "connectionKey" -> fields.connectionKey = text(name, token);
-            case "processNumber" -> fields.processNumber = number(name, token);
-            case "priorSuccess" -> fields.priorSuccess = bool(name, token);
-            case "dataPath" -> fields.dataPath = text(name, token);
-            case "fileList" -> fields.fileList = files(name, token);
-            case "metadata" -> fields.metadata = metadata(name, token);
+            case "startAt" -> fields.startAt = readString(name, token);
+            case "finishAt" -> fields.finishAt = readString(name, token);
+            case "nextDeviceName" -> fields.nextDeviceName = readString(name, token);
+            case "connectionKey" -> fields.connectionKey = readString(name, token);
+            case "processNumber" -> fields.processNumber = readInt(name, token);
+            case "priorSuccess" -> fields.priorSuccess = readBoolean(name, token);
+            case "dataPath" -> fields.dataPath = readString(name, token);
+            case "fileList" -> fields.fileList = readFileList(name, token);
+            case "metadata" -> fields.metadata = readMetadata(name, token);
             default -> {
                 return false;
             }
         }
-        fields.seen++;
+        fields.fieldCount++;
         return true;
     }
 
-    private String text(String name, JsonToken token) {
+    private String readString(String name, JsonToken token) {
         if (token == JsonToken.VALUE_NULL) {
             return "";
         }
@@ -148,22 +148,22 @@ final class KanbanJsonReader {
         return text;
     }
 
-    private int number(String name, JsonToken token) {
+    private int readInt(String name, JsonToken token) {
         if (token == JsonToken.VALUE_NULL) {
             return 0;
         }
-        boolean whole = token == JsonToken.VALUE_NUMBER_INT && in.getNumberType() == JsonParser.NumberType.INT;
-        expect(name, whole, "a whole number of 32 bits", token);
+        boolean isInt = token == JsonToken.VALUE_NUMBER_INT && in.getNumberType() == JsonParser.NumberType.INT;
+        expect(name, isInt, "a whole number of 32 bits", token);
         return in.getIntValue();
     }
 
-    private boolean bool(String name, JsonToken token) {
-        boolean fits = token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE || token == JsonToken.VALUE_NULL;
-        expect(name, fits, "true or false", token);
+    private boolean readBoolean(String name, JsonToken token) {
+        boolean isValid = token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE || token == JsonToken.VALUE_NULL;
+        expect(name, isValid, "true or false", token);
         return token == JsonToken.VALUE_TRUE;
     }
 
-    private List<String> files(String name, JsonToken token) {
+    private List<String> readFileList(String name, JsonToken token) {
         if (token == JsonToken.VALUE_NULL) {
             return List.of();
         }
@@ -179,25 +179,25 @@ final class KanbanJsonReader {
         return files;
     }
 
-    private Map<String, @Nullable Object> metadata(String name, JsonToken token) {
+    private Map<String, @Nullable Object> readMetadata(String name, JsonToken token) {
         if (token == JsonToken.VALUE_NULL) {
             return Map.of();
         }
         expect(name, token == JsonToken.START_OBJECT, "an object", token);
-        return object();
+        return readObject();
     }
 
-    private Map<String, @Nullable Object> object() {
+    private Map<String, @Nullable Object> readObject() {
         Map<String, @Nullable Object> map = new LinkedHashMap<>();
         for (String key = in.nextName(); key != null; key = in.nextName()) {
             limits.checkName("a metadata key", key.length());
             in.nextToken();
-            map.put(key, value());
+            map.put(key, readValue());
         }
         return new FrozenMap(map);
     }
 
-    private @Nullable Object value() {
+    private @Nullable Object readValue() {
         limits.checkValues(++valueCount);
         JsonToken token = in.currentToken();
         return switch (token) {
@@ -206,19 +206,19 @@ final class KanbanJsonReader {
             case VALUE_FALSE -> false;
             case VALUE_NULL -> null;
             case VALUE_NUMBER_INT ->
-                in.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? bigInteger() : (Object) in.getLongValue();
-            case VALUE_NUMBER_FLOAT -> exact ? in.getDecimalValue() : (Object) finite(in.getDoubleValue());
-            case START_OBJECT -> object();
-            case START_ARRAY -> list();
+                in.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? readBigInteger() : (Object) in.getLongValue();
+            case VALUE_NUMBER_FLOAT -> exactDecimals ? in.getDecimalValue() : (Object) requireFinite(in.getDoubleValue());
+            case START_OBJECT -> readObject();
+            case START_ARRAY -> readList();
             case END_OBJECT, END_ARRAY, PROPERTY_NAME, VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE ->
-                throw new NotJsonException("the body is not valid JSON at " + position(in.currentTokenLocation()));
+                throw new NotJsonException("the body is not valid JSON at " + describeLocation(in.currentTokenLocation()));
         };
     }
 
-    private List<@Nullable Object> list() {
+    private List<@Nullable Object> readList() {
         List<@Nullable Object> list = new ArrayList<>();
         for (JsonToken token = in.nextToken(); token != JsonToken.END_ARRAY; token = in.nextToken()) {
-            list.add(value());
+            list.add(readValue());
         }
         return new FrozenList(list);
     }
@@ -227,23 +227,23 @@ final class KanbanJsonReader {
      * Reads an integer that is too large for a long. Rejects it if it is too large even for a double, because other
      * clients could not read it.
      */
-    private BigInteger bigInteger() {
+    private BigInteger readBigInteger() {
         BigInteger number = in.getBigIntegerValue();
-        finite(number.doubleValue());
+        requireFinite(number.doubleValue());
         return number;
     }
 
-    private double finite(double number) {
+    private double requireFinite(double number) {
         if (!Double.isFinite(number)) {
-            throw new BadKanban("a number is too large at " + position(in.currentTokenLocation()));
+            throw new InvalidKanbanException("a number is too large at " + describeLocation(in.currentTokenLocation()));
         }
         return number;
     }
 
-    private void expect(String name, boolean fits, String expected, JsonToken token) {
-        if (!fits) {
-            throw new BadKanban("the field " + name + " must be " + expected + ", not " + describe(token) + ", at "
-                    + position(in.currentTokenLocation()));
+    private void expect(String name, boolean isValid, String expected, JsonToken token) {
+        if (!isValid) {
+            throw new InvalidKanbanException("the field " + name + " must be " + expected + ", not " + describe(token) + ", at "
+                    + describeLocation(in.currentTokenLocation()));
         }
     }
 
@@ -268,28 +268,28 @@ final class KanbanJsonReader {
             return "a metadata key is longer than " + limits.maxName() + " characters";
         }
         if (message.contains("Number")) {
-            return "a number has more than " + MAX_NUMBER + " digits";
+            return "a number has more than " + MAX_NUMBER_LENGTH + " digits";
         }
         return "a text in the metadata is longer than " + limits.maxText() + " characters";
     }
 
-    private static String position(TokenStreamLocation location) {
+    private static String describeLocation(TokenStreamLocation location) {
         return "line " + location.getLineNr() + ", column " + location.getColumnNr();
     }
 
-    private static JsonFactory factory(KanbanLimits limits) {
+    private static JsonFactory createFactory(KanbanLimits limits) {
         return JsonFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(limits.maxDepth())
                         .maxStringLength(limits.maxText())
-                        .maxNameLength(Math.max(limits.maxName(), LONGEST_FIELD))
-                        .maxNumberLength(MAX_NUMBER)
+                        .maxNameLength(Math.max(limits.maxName(), LONGEST_FIELD_NAME_LENGTH))
+                        .maxNumberLength(MAX_NUMBER_LENGTH)
                         .build())
                 .build();
     }
 
     /** The fields read so far. */
-    private static final class Fields {
+    private static final class KanbanFields {
         private String startAt = "";
         private String finishAt = "";
         private String nextDeviceName = "";
@@ -299,9 +299,9 @@ final class KanbanJsonReader {
         private String dataPath = "";
         private List<String> fileList = List.of();
         private Map<String, @Nullable Object> metadata = Map.of();
-        private int seen;
+        private int fieldCount;
 
-        private Kanban kanban() {
+        private Kanban toKanban() {
             return new Kanban(
                     startAt,
                     finishAt,

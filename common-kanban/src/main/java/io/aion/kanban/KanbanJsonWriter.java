@@ -18,7 +18,7 @@ import tools.jackson.core.json.JsonFactory;
 final class KanbanJsonWriter {
 
     private static final JsonFactory FACTORY = new JsonFactory();
-    private static final int LONG_TEXT = 256;
+    private static final int BULK_COPY_MIN_LENGTH = 256;
 
     private final JsonGenerator out;
     private final KanbanLimits limits;
@@ -33,23 +33,23 @@ final class KanbanJsonWriter {
         limits.checkFiles(kanban.fileList().size());
         ByteCollector bytes = new ByteCollector();
         try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
-            new KanbanJsonWriter(out, limits).kanban(kanban);
+            new KanbanJsonWriter(out, limits).writeKanban(kanban);
         }
         limits.checkBytes(bytes.size());
         return bytes.toArray();
     }
 
     /** Writes one metadata value within {@link KanbanLimits#GRPC}. The key is used only in error messages. */
-    static void value(JsonGenerator out, String key, @Nullable Object value) {
-        new KanbanJsonWriter(out, KanbanLimits.GRPC).value(key, value, 1);
+    static void writeValue(JsonGenerator out, String key, @Nullable Object value) {
+        new KanbanJsonWriter(out, KanbanLimits.GRPC).writeValue(key, value, 1);
     }
 
     /** Writes one value within the given limits, counting its depth as it would inside a kanban. */
-    static void value(JsonGenerator out, String key, @Nullable Object value, KanbanLimits limits) {
-        new KanbanJsonWriter(out, limits).value(key, value, 2);
+    static void writeValue(JsonGenerator out, String key, @Nullable Object value, KanbanLimits limits) {
+        new KanbanJsonWriter(out, limits).writeValue(key, value, 2);
     }
 
-    private void kanban(Kanban kanban) {
+    private void writeKanban(Kanban kanban) {
         out.writeStartObject();
         writeField("startAt", kanban.startAt());
         writeField("finishAt", kanban.finishAt());
@@ -66,7 +66,7 @@ final class KanbanJsonWriter {
         out.writeEndArray();
         out.writeName("metadata");
         // The kanban is nesting level 1, so its metadata is level 2.
-        map(kanban.metadata(), 2);
+        writeMap(kanban.metadata(), 2);
         out.writeEndObject();
     }
 
@@ -75,30 +75,30 @@ final class KanbanJsonWriter {
         out.writeStringProperty(field, value);
     }
 
-    private void map(Map<?, ?> map, int depth) {
+    private void writeMap(Map<?, ?> map, int depth) {
         limits.checkDepth(depth);
         out.writeStartObject();
         map.forEach((key, value) -> {
             String name = String.valueOf(key);
             limits.checkName("a metadata key", name.length());
             out.writeName(name);
-            value(name, value, depth);
+            writeValue(name, value, depth);
         });
         out.writeEndObject();
     }
 
     /** Writes a value. {@code depth} is the nesting level of the map or list that contains it. */
-    private void value(String key, @Nullable Object value, int depth) {
+    private void writeValue(String key, @Nullable Object value, int depth) {
         limits.checkValues(++valueCount);
         if (value == null) {
             out.writeNull();
         } else if (value instanceof String text) {
             limits.checkText(text.length());
-            text(text);
+            writeString(text);
         } else if (value instanceof Boolean bool) {
             out.writeBoolean(bool);
         } else if (value instanceof Double number) {
-            out.writeNumber(finite(key, number));
+            out.writeNumber(requireFinite(key, number));
         } else if (value instanceof BigInteger number) {
             out.writeNumber(number);
         } else if (value instanceof BigDecimal number) {
@@ -106,15 +106,15 @@ final class KanbanJsonWriter {
         } else if (value instanceof Number number) {
             out.writeNumber(number.longValue());
         } else if (value instanceof Map<?, ?> map) {
-            map(map, depth + 1);
+            writeMap(map, depth + 1);
         } else if (value instanceof List<?> list) {
-            list(key, list, depth + 1);
+            writeList(key, list, depth + 1);
         } else {
             out.writeString(asText(key, value));
         }
     }
 
-    /** Converts a time, duration, UUID or enum to a string. Throws {@link BadKanban} for any other value. */
+    /** Converts a time, duration, UUID or enum to a string. Throws {@link InvalidKanbanException} for any other value. */
     static String asText(String key, Object value) {
         if (value instanceof Temporal || value instanceof TemporalAmount || value instanceof UUID) {
             return value.toString();
@@ -122,15 +122,15 @@ final class KanbanJsonWriter {
         if (value instanceof Enum<?> constant) {
             return constant.name();
         }
-        throw new BadKanban("metadata '" + key + "' is a " + value.getClass().getName()
+        throw new InvalidKanbanException("metadata '" + key + "' is a " + value.getClass().getName()
                 + "; metadata holds texts, numbers, booleans, nulls, and lists, maps and records of them");
     }
 
     /** Writes a string. A long string that needs no escaping is copied in bulk, which is faster. */
-    private void text(String text) {
-        if (text.length() >= LONG_TEXT) {
+    private void writeString(String text) {
+        if (text.length() >= BULK_COPY_MIN_LENGTH) {
             byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-            if (isPlain(utf8)) {
+            if (needsNoEscaping(utf8)) {
                 out.writeRawUTF8String(utf8, 0, utf8.length);
                 return;
             }
@@ -139,28 +139,28 @@ final class KanbanJsonWriter {
     }
 
     /** Returns whether the text is ASCII and needs no JSON escapes. */
-    private static boolean isPlain(byte[] text) {
-        boolean plain = true;
+    private static boolean needsNoEscaping(byte[] text) {
+        boolean allPlain = true;
         for (byte b : text) {
             // Bytes outside ASCII are negative, so they fail the first test. The loop has no early exit, so that the
             // JIT compiler can vectorize it.
-            plain &= b >= ' ' & b != '"' & b != '\\';
+            allPlain &= b >= ' ' & b != '"' & b != '\\';
         }
-        return plain;
+        return allPlain;
     }
 
-    private void list(String key, List<?> list, int depth) {
+    private void writeList(String key, List<?> list, int depth) {
         limits.checkDepth(depth);
         out.writeStartArray();
-        for (Object inner : list) {
-            value(key, inner, depth);
+        for (Object element : list) {
+            writeValue(key, element, depth);
         }
         out.writeEndArray();
     }
 
-    private static double finite(String key, double number) {
+    private static double requireFinite(String key, double number) {
         if (!Double.isFinite(number)) {
-            throw new BadKanban("metadata '" + key + "' is " + number + "; JSON has finite numbers only");
+            throw new InvalidKanbanException("metadata '" + key + "' is " + number + "; JSON has finite numbers only");
         }
         return number;
     }

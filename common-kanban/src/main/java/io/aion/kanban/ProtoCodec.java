@@ -22,27 +22,27 @@ final class ProtoCodec {
     private static final double MAX_EXACT_INTEGER = 9_007_199_254_740_992.0;
 
     /** The maximum nesting of protobuf messages. Protobuf allows 100 levels, and the enclosing request takes one. */
-    private static final int MAX_NESTED = 99;
+    private static final int MAX_NESTING_DEPTH = 99;
 
     private ProtoCodec() {}
 
     static Kanban parse(byte[] body, KanbanLimits limits) {
-        ProtoScan.check(body, limits);
-        return read(message(body, limits), limits);
+        ProtoLimitScanner.check(body, limits);
+        return fromMessage(parseMessage(body, limits), limits);
     }
 
-    private static StatusKanban message(byte[] body, KanbanLimits limits) {
+    private static StatusKanban parseMessage(byte[] body, KanbanLimits limits) {
         try {
             CodedInputStream in = CodedInputStream.newInstance(body);
             // Each level of metadata nests three messages: the value, its struct, and the struct's entry.
             in.setRecursionLimit(3 * limits.maxDepth() + 2);
             return StatusKanban.parseFrom(in);
         } catch (IOException e) {
-            throw new BadKanban("the body is not a StatusKanban in protobuf: " + e.getMessage());
+            throw new InvalidKanbanException("the body is not a StatusKanban in protobuf: " + e.getMessage());
         }
     }
 
-    static Kanban read(StatusKanban message, KanbanLimits limits) {
+    static Kanban fromMessage(StatusKanban message, KanbanLimits limits) {
         limits.checkFiles(message.getFileListCount());
         message.getFileListList().forEach(file -> limits.checkName("an entry of fileList", file.length()));
         // The kanban is nesting level 1, so its metadata is level 2.
@@ -55,10 +55,10 @@ final class ProtoCodec {
                 message.getPriorSuccess(),
                 checkName("dataPath", message.getDataPath(), limits),
                 message.getFileListList(),
-                message.hasMetadata() ? new MetadataReader(limits).map(message.getMetadata(), 2) : Map.of());
+                message.hasMetadata() ? new MetadataReader(limits).readMap(message.getMetadata(), 2) : Map.of());
     }
 
-    static StatusKanban write(Kanban kanban) {
+    static StatusKanban toMessage(Kanban kanban) {
         StatusKanban.Builder out = StatusKanban.newBuilder()
                 .setStartAt(kanban.startAt())
                 .setFinishAt(kanban.finishAt())
@@ -69,24 +69,24 @@ final class ProtoCodec {
                 .setDataPath(kanban.dataPath())
                 .addAllFileList(kanban.fileList());
         if (!kanban.metadata().isEmpty()) {
-            out.setMetadata(struct(kanban.metadata()));
+            out.setMetadata(toStruct(kanban.metadata()));
         }
         return out.build();
     }
 
     /** Replaces the paths and the given metadata entries in an encoded kanban, and preserves its unknown fields. */
     static byte[] withPaths(byte[] body, String dataPath, List<String> fileList, Map<String, ?> metadata) {
-        StatusKanban.Builder kanban = message(body, KanbanLimits.GRPC).toBuilder()
+        StatusKanban.Builder kanban = parseMessage(body, KanbanLimits.GRPC).toBuilder()
                 .setDataPath(dataPath)
                 .clearFileList()
                 .addAllFileList(fileList);
-        metadata.forEach((key, value) -> kanban.getMetadataBuilder().putFields(key, value(key, value)));
+        metadata.forEach((key, value) -> kanban.getMetadataBuilder().putFields(key, toValue(key, value)));
         return kanban.build().toByteArray();
     }
 
     static void checkNesting(Kanban kanban) {
-        if (!kanban.metadata().isEmpty() && nestingDepth(kanban.metadata()) > MAX_NESTED) {
-            throw new BadKanban(
+        if (!kanban.metadata().isEmpty() && nestingDepth(kanban.metadata()) > MAX_NESTING_DEPTH) {
+            throw new InvalidKanbanException(
                     "the metadata is nested too deeply for a message of gRPC, whose parsers take 100 messages"
                             + " in one another (about 33 levels)");
         }
@@ -97,14 +97,14 @@ final class ProtoCodec {
         int deepest = 0;
         if (value instanceof Map<?, ?> map) {
             // The struct is one level, and each entry and its value add two more.
-            for (Object inner : map.values()) {
-                deepest = Math.max(deepest, 2 + nestingDepth(inner));
+            for (Object element : map.values()) {
+                deepest = Math.max(deepest, 2 + nestingDepth(element));
             }
             return 1 + deepest;
         }
         if (value instanceof List<?> list) {
-            for (Object inner : list) {
-                deepest = Math.max(deepest, 1 + nestingDepth(inner));
+            for (Object element : list) {
+                deepest = Math.max(deepest, 1 + nestingDepth(element));
             }
             return 1 + deepest;
         }
@@ -114,16 +114,16 @@ final class ProtoCodec {
     /** Returns the first key whose value contains an integer that a double cannot represent, or null. */
     static @Nullable String firstRoundedKey(Map<?, ?> metadata) {
         for (Map.Entry<?, ?> member : metadata.entrySet()) {
-            if (isRounded(member.getValue())) {
+            if (losesPrecision(member.getValue())) {
                 return String.valueOf(member.getKey());
             }
         }
         return null;
     }
 
-    private static boolean isRounded(@Nullable Object value) {
+    private static boolean losesPrecision(@Nullable Object value) {
         if (value instanceof Long number) {
-            return Math.abs((double) number) >= MAX_EXACT_INTEGER && isRounded(BigInteger.valueOf(number));
+            return Math.abs((double) number) >= MAX_EXACT_INTEGER && losesPrecision(BigInteger.valueOf(number));
         }
         if (value instanceof BigInteger number) {
             double nearest = number.doubleValue();
@@ -131,7 +131,7 @@ final class ProtoCodec {
                     || !new BigDecimal(nearest).toBigInteger().equals(number);
         }
         return (value instanceof Map<?, ?> map && firstRoundedKey(map) != null)
-                || (value instanceof List<?> list && list.stream().anyMatch(ProtoCodec::isRounded));
+                || (value instanceof List<?> list && list.stream().anyMatch(ProtoCodec::losesPrecision));
     }
 
     private static String checkName(String field, String value, KanbanLimits limits) {
@@ -139,13 +139,13 @@ final class ProtoCodec {
         return value;
     }
 
-    private static Struct struct(Map<?, ?> map) {
+    private static Struct toStruct(Map<?, ?> map) {
         Struct.Builder out = Struct.newBuilder();
-        map.forEach((key, value) -> out.putFields(String.valueOf(key), value(String.valueOf(key), value)));
+        map.forEach((key, value) -> out.putFields(String.valueOf(key), toValue(String.valueOf(key), value)));
         return out.build();
     }
 
-    private static Value value(String key, @Nullable Object value) {
+    private static Value toValue(String key, @Nullable Object value) {
         Value.Builder out = Value.newBuilder();
         if (value == null) {
             out.setNullValue(NullValue.NULL_VALUE);
@@ -153,13 +153,13 @@ final class ProtoCodec {
             out.setStringValue(text);
         } else if (value instanceof Boolean bool) {
             out.setBoolValue(bool);
-        } else if (value instanceof Number number && isNumber(number)) {
+        } else if (value instanceof Number number && isSupportedNumber(number)) {
             out.setNumberValue(number.doubleValue());
         } else if (value instanceof Map<?, ?> map) {
-            out.setStructValue(struct(map));
+            out.setStructValue(toStruct(map));
         } else if (value instanceof List<?> list) {
             ListValue.Builder values = ListValue.newBuilder();
-            list.forEach(inner -> values.addValues(value(key, inner)));
+            list.forEach(element -> values.addValues(toValue(key, element)));
             out.setListValue(values);
         } else {
             out.setStringValue(KanbanJsonWriter.asText(key, value));
@@ -167,7 +167,7 @@ final class ProtoCodec {
         return out.build();
     }
 
-    private static boolean isNumber(Number number) {
+    private static boolean isSupportedNumber(Number number) {
         return number instanceof Long
                 || number instanceof Double
                 || number instanceof Short
@@ -179,24 +179,24 @@ final class ProtoCodec {
     /** Converts the metadata of one message, and counts its values. */
     private static final class MetadataReader {
         private final KanbanLimits limits;
-        private int values;
+        private int valueCount;
 
         private MetadataReader(KanbanLimits limits) {
             this.limits = limits;
         }
 
-        private Map<String, @Nullable Object> map(Struct struct, int depth) {
+        private Map<String, @Nullable Object> readMap(Struct struct, int depth) {
             limits.checkDepth(depth);
             Map<String, @Nullable Object> map = new LinkedHashMap<>();
             struct.getFieldsMap().forEach((key, value) -> {
                 limits.checkName("a metadata key", key.length());
-                map.put(key, value(key, value, depth));
+                map.put(key, readValue(key, value, depth));
             });
             return new FrozenMap(map);
         }
 
-        private @Nullable Object value(String key, Value value, int depth) {
-            limits.checkValues(++values);
+        private @Nullable Object readValue(String key, Value value, int depth) {
+            limits.checkValues(++valueCount);
             return switch (value.getKindCase()) {
                 case NULL_VALUE, KIND_NOT_SET -> null;
                 case STRING_VALUE -> {
@@ -204,14 +204,14 @@ final class ProtoCodec {
                     yield value.getStringValue();
                 }
                 case BOOL_VALUE -> value.getBoolValue();
-                case NUMBER_VALUE -> number(key, value.getNumberValue());
-                case STRUCT_VALUE -> map(value.getStructValue(), depth + 1);
+                case NUMBER_VALUE -> readNumber(key, value.getNumberValue());
+                case STRUCT_VALUE -> readMap(value.getStructValue(), depth + 1);
                 case LIST_VALUE -> {
                     limits.checkDepth(depth + 1);
                     List<@Nullable Object> list =
                             new ArrayList<>(value.getListValue().getValuesCount());
-                    for (Value inner : value.getListValue().getValuesList()) {
-                        list.add(value(key, inner, depth + 1));
+                    for (Value element : value.getListValue().getValuesList()) {
+                        list.add(readValue(key, element, depth + 1));
                     }
                     yield new FrozenList(list);
                 }
@@ -219,9 +219,9 @@ final class ProtoCodec {
         }
 
         /** Converts an integral double to a long, so that 1 arrives as 1 and not as 1.0. */
-        private static Object number(String key, double number) {
+        private static Object readNumber(String key, double number) {
             if (!Double.isFinite(number)) {
-                throw new BadKanban("metadata '" + key + "' is " + number + "; a kanban has finite numbers only");
+                throw new InvalidKanbanException("metadata '" + key + "' is " + number + "; a kanban has finite numbers only");
             }
             if (number == Math.rint(number) && Math.abs(number) <= MAX_EXACT_INTEGER) {
                 return (long) number;

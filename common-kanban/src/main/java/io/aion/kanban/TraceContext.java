@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
 public record TraceContext(String traceId, String spanId, List<String> parents, boolean sampled) {
 
     /** Matches {@code 00-<trace ID>-<parent span ID>-<flags>}. The standard forbids IDs that are all zeros. */
-    private static final Pattern TRACEPARENT =
+    private static final Pattern TRACEPARENT_PATTERN =
             Pattern.compile("00-(?!0{32})([0-9a-f]{32})-(?!0{16})([0-9a-f]{16})-([0-9a-f]{2})");
 
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
-    private static final int TRACE_DIGITS = 32;
-    private static final int SPAN_DIGITS = 16;
+    private static final Pattern UUID_PATTERN = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
+    private static final int TRACE_ID_DIGITS = 32;
+    private static final int SPAN_ID_DIGITS = 16;
 
     public TraceContext {
         parents = List.copyOf(parents);
@@ -36,17 +36,17 @@ public record TraceContext(String traceId, String spanId, List<String> parents, 
      */
     public static TraceContext of(Trail trail) {
         List<String> parents = new ArrayList<>(trail.parents().size());
-        trail.parents().forEach(parent -> parents.add(span(parent)));
-        Matcher header = TRACEPARENT.matcher(trail.traceparent());
+        trail.parents().forEach(parent -> parents.add(toSpanId(parent)));
+        Matcher header = TRACEPARENT_PATTERN.matcher(trail.traceparent());
         if (!header.matches()) {
-            return new TraceContext(digits(trail.flow()), span(trail.id()), parents, true);
+            return new TraceContext(toHexDigits(trail.flow()), toSpanId(trail.id()), parents, true);
         }
         if (parents.isEmpty()) {
             parents.add(header.group(2));
         }
         // The lowest bit of the flags means "sampled".
         boolean sampled = (Integer.parseInt(header.group(3), 16) & 1) == 1;
-        return new TraceContext(header.group(1), span(trail.id()), parents, sampled);
+        return new TraceContext(header.group(1), toSpanId(trail.id()), parents, sampled);
     }
 
     /** Returns the header to pass to your own tracer, so that its spans become children of this kanban's span. */
@@ -55,18 +55,18 @@ public record TraceContext(String traceId, String spanId, List<String> parents, 
     }
 
     /** Derives a span ID from the second half of a kanban ID, which has enough random bits. */
-    private static String span(String id) {
-        String span = digits(id).substring(TRACE_DIGITS - SPAN_DIGITS);
+    private static String toSpanId(String id) {
+        String span = toHexDigits(id).substring(TRACE_ID_DIGITS - SPAN_ID_DIGITS);
         // The standard forbids a span ID of all zeros.
-        return span.equals("0".repeat(SPAN_DIGITS)) ? "0".repeat(SPAN_DIGITS - 1) + "1" : span;
+        return span.equals("0".repeat(SPAN_ID_DIGITS)) ? "0".repeat(SPAN_ID_DIGITS - 1) + "1" : span;
     }
 
     /** Returns the digits of a UUID. Hashes any other ID, because third-party senders can use any format. */
-    private static String digits(String id) {
-        if (ID.matcher(id).matches()) {
+    private static String toHexDigits(String id) {
+        if (UUID_PATTERN.matcher(id).matches()) {
             return id.replace("-", "");
         }
         byte[] hash = KanbanId.sha256().digest(id.getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().formatHex(hash, 0, TRACE_DIGITS / 2);
+        return HexFormat.of().formatHex(hash, 0, TRACE_ID_DIGITS / 2);
     }
 }

@@ -15,14 +15,14 @@ import java.time.Duration;
 public record BrokerAddress(String uri) {
 
     /** The heartbeat timeout. Heartbeats are sent at half this interval. */
-    private static final Duration HEARTBEAT = Duration.ofSeconds(20);
+    private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(20);
     /** The timeout for connecting and for each command. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /**
      * RabbitMQ 3.10's message size limit. A receiver must be able to consume any message that RabbitMQ has accepted,
      * even just to move it to the dead-letter queue.
      */
-    private static final int MAX_BODY = 128 * 1024 * 1024;
+    private static final int MAX_BODY_BYTES = 128 * 1024 * 1024;
 
     private static final String ENCODING_HINT = "; in a password write /, ?, # and @ as %2F, %3F, %23 and %40";
 
@@ -80,11 +80,11 @@ public record BrokerAddress(String uri) {
     public ConnectionFactory factory() {
         ConnectionFactory factory = connections();
         factory.setTopologyRecoveryEnabled(false);
-        factory.setRequestedHeartbeat((int) HEARTBEAT.toSeconds());
+        factory.setRequestedHeartbeat((int) HEARTBEAT_TIMEOUT.toSeconds());
         factory.setConnectionTimeout((int) TIMEOUT.toMillis());
         factory.setHandshakeTimeout((int) TIMEOUT.toMillis());
         factory.setChannelRpcTimeout((int) TIMEOUT.toMillis());
-        factory.setMaxInboundMessageBodySize(MAX_BODY);
+        factory.setMaxInboundMessageBodySize(MAX_BODY_BYTES);
         return factory;
     }
 
@@ -100,9 +100,9 @@ public record BrokerAddress(String uri) {
 
     /** Replaces the password, which lies between the first colon after the scheme and the last {@code @}. */
     private static String redact(String uri) {
-        int at = uri.lastIndexOf('@');
-        int scheme = uri.indexOf("://");
-        int colon = uri.indexOf(':', scheme < 0 ? 0 : scheme + 3);
-        return colon < 0 || colon > at ? uri : uri.substring(0, colon) + ":***" + uri.substring(at);
+        int atIndex = uri.lastIndexOf('@');
+        int schemeEnd = uri.indexOf("://");
+        int colonIndex = uri.indexOf(':', schemeEnd < 0 ? 0 : schemeEnd + 3);
+        return colonIndex < 0 || colonIndex > atIndex ? uri : uri.substring(0, colonIndex) + ":***" + uri.substring(atIndex);
     }
 }

@@ -26,7 +26,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class BrokerTls {
 
-    private static final String PARAMETER = "cacertfile=";
+    private static final String CA_FILE_PARAMETER = "cacertfile=";
 
     private BrokerTls() {}
 
@@ -35,9 +35,9 @@ public final class BrokerTls {
         String query = address.getRawQuery();
         if (query != null) {
             for (String parameter : query.split("&")) {
-                if (parameter.startsWith(PARAMETER)) {
+                if (parameter.startsWith(CA_FILE_PARAMETER)) {
                     // Protect a plus sign, which URLDecoder would turn into a space.
-                    String file = parameter.substring(PARAMETER.length()).replace("+", "%2B");
+                    String file = parameter.substring(CA_FILE_PARAMETER.length()).replace("+", "%2B");
                     return Optional.of(Path.of(URLDecoder.decode(file, StandardCharsets.UTF_8)));
                 }
             }
@@ -49,7 +49,7 @@ public final class BrokerTls {
     static void configure(ConnectionFactory factory, URI address) {
         factory.setSslContextFactory(name -> {
             try {
-                return context(address);
+                return createSslContext(address);
             } catch (IOException e) {
                 throw new IllegalStateException(e.getMessage(), e);
             }
@@ -63,16 +63,16 @@ public final class BrokerTls {
      * @param address an {@code amqps://} or {@code https://} address
      * @throws IOException if the file cannot be read or contains no certificate
      */
-    public static SSLContext context(URI address) throws IOException {
+    public static SSLContext createSslContext(URI address) throws IOException {
         Path file = caFile(address).orElse(null);
         try {
             if (file == null) {
                 return SSLContext.getDefault();
             }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(loadTrustStore(file));
+            TrustManagerFactory trustManagerFactory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trustManagerFactory.init(loadTrustStore(file));
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
+            context.init(null, trustManagerFactory.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new SSLException((file == null ? "the JVM's list of authorities" : file) + " can't be used", e);
@@ -94,9 +94,9 @@ public final class BrokerTls {
         }
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        int number = 0;
+        int index = 0;
         for (Certificate certificate : certificates) {
-            store.setCertificateEntry(Integer.toString(number++), certificate);
+            store.setCertificateEntry(Integer.toString(index++), certificate);
         }
         return store;
     }

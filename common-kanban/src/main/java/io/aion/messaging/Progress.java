@@ -1,7 +1,7 @@
 package io.aion.messaging;
 
 import io.aion.json.JsonErrors;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import java.io.ByteArrayOutputStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonEncoding;
@@ -37,13 +37,13 @@ public record Progress(String kanban, String flow, double done, String text) {
      */
     public static final String OUTAGE = "outage";
 
-    private static final int MAX_ID = 255;
+    private static final int MAX_STRING_LENGTH = 255;
     private static final int MAX_FIELDS = 8;
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(1)
-                    .maxStringLength(MAX_ID)
-                    .maxNameLength(MAX_ID)
+                    .maxStringLength(MAX_STRING_LENGTH)
+                    .maxNameLength(MAX_STRING_LENGTH)
                     .maxNumberLength(32)
                     .build())
             .build();
@@ -72,23 +72,23 @@ public record Progress(String kanban, String flow, double done, String text) {
     /**
      * Decodes a message body.
      *
-     * @throws BadKanban if the body is not a progress report
+     * @throws InvalidKanbanException if the body is not a progress report
      */
     public static Progress read(byte[] body) {
         String kanban = "";
         String flow = "";
         double done = 0;
         String text = "";
-        int fields = 0;
+        int fieldCount = 0;
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), body)) {
             expect(in.nextToken() == JsonToken.START_OBJECT);
             for (String name = in.nextName(); name != null; name = in.nextName()) {
                 JsonToken token = in.nextToken();
-                expect(token.isScalarValue() && ++fields <= MAX_FIELDS);
+                expect(token.isScalarValue() && ++fieldCount <= MAX_FIELDS);
                 switch (name) {
-                    case "parent" -> kanban = text(in);
-                    case "flow" -> flow = text(in);
-                    case "text" -> text = text(in);
+                    case "parent" -> kanban = readString(in);
+                    case "flow" -> flow = readString(in);
+                    case "text" -> text = readString(in);
                     case "done" -> {
                         expect(token.isNumeric());
                         done = in.getDoubleValue();
@@ -98,19 +98,19 @@ public record Progress(String kanban, String flow, double done, String text) {
             }
             expect(in.currentToken() == JsonToken.END_OBJECT && in.nextToken() == null && !kanban.isEmpty());
         } catch (JacksonException e) {
-            throw new BadKanban("the progress is not valid JSON: " + JsonErrors.describe(e));
+            throw new InvalidKanbanException("the progress is not valid JSON: " + JsonErrors.describe(e));
         }
         return new Progress(kanban, flow.isEmpty() ? kanban : flow, done, text);
     }
 
-    private static String text(JsonParser in) {
+    private static String readString(JsonParser in) {
         expect(in.currentToken() == JsonToken.VALUE_STRING);
         return in.getString();
     }
 
     private static void expect(boolean condition) {
         if (!condition) {
-            throw new BadKanban("the progress is not an object with parent, flow, done and text");
+            throw new InvalidKanbanException("the progress is not an object with parent, flow, done and text");
         }
     }
 }

@@ -93,13 +93,13 @@ public record ReaderSettings(
     }
 
     /** Returns a copy that names the instance, for a queue whose name does not identify it. */
-    public ReaderSettings withInstance(String serviceName, int instance) {
+    public ReaderSettings withInstance(String serviceName, int instanceNumber) {
         return new ReaderSettings(
                 maxPrefetch,
                 firstPrefetch,
                 deviceName,
                 serviceName,
-                instance,
+                instanceNumber,
                 remembered,
                 stopWait,
                 longestPause,
@@ -107,12 +107,12 @@ public record ReaderSettings(
                 folder);
     }
 
-    public ReaderSettings withRemembered(int ids) {
+    public ReaderSettings withRemembered(int idCount) {
         return new ReaderSettings(
-                maxPrefetch, firstPrefetch, deviceName, service, number, ids, stopWait, longestPause, limits, folder);
+                maxPrefetch, firstPrefetch, deviceName, service, number, idCount, stopWait, longestPause, limits, folder);
     }
 
-    public ReaderSettings withStopWait(Duration wait) {
+    public ReaderSettings withStopWait(Duration timeout) {
         return new ReaderSettings(
                 maxPrefetch,
                 firstPrefetch,
@@ -120,7 +120,7 @@ public record ReaderSettings(
                 service,
                 number,
                 remembered,
-                wait,
+                timeout,
                 longestPause,
                 limits,
                 folder);

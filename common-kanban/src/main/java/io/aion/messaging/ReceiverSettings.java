@@ -35,8 +35,8 @@ public record ReceiverSettings(
         @Nullable Path marks,
         ReaderSettings reader) {
 
-    private static final int ATTEMPTS = 5;
-    private static final int MAX_OUTPUTS = 1_000;
+    private static final int DEFAULT_ATTEMPTS = 5;
+    private static final int DEFAULT_MAX_OUTPUTS = 1_000;
 
     public ReceiverSettings {
         if (service.isEmpty() || number < 1 || scale < 0) {
@@ -55,18 +55,18 @@ public record ReceiverSettings(
                 service,
                 number,
                 0,
-                Names.after(service),
-                ATTEMPTS,
+                Names.afterExchange(service),
+                DEFAULT_ATTEMPTS,
                 Duration.ofMillis(100),
                 Duration.ofSeconds(5),
-                MAX_OUTPUTS,
+                DEFAULT_MAX_OUTPUTS,
                 null,
                 ReaderSettings.DEFAULT.withInstance(service, number));
     }
 
-    public ReceiverSettings withScale(int instances) {
+    public ReceiverSettings withScale(int instanceCount) {
         return new ReceiverSettings(
-                service, number, instances, exchange, attempts, firstPause, longestPause, maxOutputs, marks, reader);
+                service, number, instanceCount, exchange, attempts, firstPause, longestPause, maxOutputs, marks, reader);
     }
 
     public ReceiverSettings withExchange(String name) {
@@ -74,8 +74,8 @@ public record ReceiverSettings(
                 service, number, scale, name, attempts, firstPause, longestPause, maxOutputs, marks, reader);
     }
 
-    public ReceiverSettings withAttempts(int times, Duration first, Duration longest) {
-        return new ReceiverSettings(service, number, scale, exchange, times, first, longest, maxOutputs, marks, reader);
+    public ReceiverSettings withAttempts(int maxAttempts, Duration first, Duration longest) {
+        return new ReceiverSettings(service, number, scale, exchange, maxAttempts, first, longest, maxOutputs, marks, reader);
     }
 
     public ReceiverSettings withMarks(Path folder) {

@@ -55,9 +55,9 @@ public record SenderSettings(
         }
     }
 
-    public SenderSettings withInFlight(int kanban) {
+    public SenderSettings withInFlight(int maxInFlight) {
         return new SenderSettings(
-                kanban, strictOrder, waitForExchange, firstPause, longestPause, widenAfter, closeWait, limits);
+                maxInFlight, strictOrder, waitForExchange, firstPause, longestPause, widenAfter, closeWait, limits);
     }
 
     public SenderSettings withStrictOrder(boolean strict) {
@@ -65,8 +65,8 @@ public record SenderSettings(
                 inFlight, strict, waitForExchange, firstPause, longestPause, widenAfter, closeWait, limits);
     }
 
-    public SenderSettings withWaitForExchange(boolean wait) {
-        return new SenderSettings(inFlight, strictOrder, wait, firstPause, longestPause, widenAfter, closeWait, limits);
+    public SenderSettings withWaitForExchange(boolean shouldWait) {
+        return new SenderSettings(inFlight, strictOrder, shouldWait, firstPause, longestPause, widenAfter, closeWait, limits);
     }
 
     public SenderSettings withPauses(Duration first, Duration longest) {
@@ -74,9 +74,9 @@ public record SenderSettings(
                 inFlight, strictOrder, waitForExchange, first, longest, widenAfter, closeWait, limits);
     }
 
-    public SenderSettings withCloseWait(Duration wait) {
+    public SenderSettings withCloseWait(Duration timeout) {
         return new SenderSettings(
-                inFlight, strictOrder, waitForExchange, firstPause, longestPause, widenAfter, wait, limits);
+                inFlight, strictOrder, waitForExchange, firstPause, longestPause, widenAfter, timeout, limits);
     }
 
     public SenderSettings withLimits(KanbanLimits kanbanLimits) {

@@ -12,14 +12,14 @@ public final class Monitors {
     /**
      * Waits up to the timeout until the condition holds, and returns whether it does. The caller must hold the monitor.
      */
-    public static boolean await(Object monitor, Duration limit, BooleanSupplier done) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!done.getAsBoolean()) {
-            long left = deadline - System.nanoTime();
-            if (left <= 0) {
+    public static boolean await(Object monitor, Duration timeout, BooleanSupplier condition) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            long remainingNanos = deadline - System.nanoTime();
+            if (remainingNanos <= 0) {
                 return false;
             }
-            TimeUnit.NANOSECONDS.timedWait(monitor, left);
+            TimeUnit.NANOSECONDS.timedWait(monitor, remainingNanos);
         }
         return true;
     }

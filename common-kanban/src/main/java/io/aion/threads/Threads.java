@@ -14,22 +14,22 @@ public final class Threads {
      * Before Java 24, a virtual thread that blocks in {@code synchronized} pins its carrier thread. A pod with one CPU
      * has only one carrier thread.
      */
-    private static final int VIRTUAL_FROM = 24;
+    private static final int VIRTUAL_THREADS_MIN_JAVA = 24;
 
-    private static final Executor BACKGROUND = background();
+    private static final Executor BACKGROUND_EXECUTOR = createBackgroundExecutor();
 
     private Threads() {}
 
     /** Runs a task that mostly waits: on a virtual thread, or before Java 24 on a pooled daemon thread. */
     public static void start(String name, Runnable task) {
-        BACKGROUND.execute(() -> {
+        BACKGROUND_EXECUTOR.execute(() -> {
             Thread.currentThread().setName(name);
             task.run();
         });
     }
 
     /** Returns a factory for daemon platform threads, named with the prefix and a number. */
-    public static ThreadFactory daemons(String prefix) {
+    public static ThreadFactory daemonFactory(String prefix) {
         AtomicLong count = new AtomicLong();
         return task -> {
             Thread thread = new Thread(task, prefix + count.getAndIncrement());
@@ -39,7 +39,7 @@ public final class Threads {
     }
 
     /** Runs a blocking task. If the caller is interrupted, returns early with the interrupt status set. */
-    public static void untilInterrupted(BlockingTask task) {
+    public static void runUntilInterrupted(BlockingTask task) {
         try {
             task.run();
         } catch (InterruptedException e) {
@@ -51,8 +51,8 @@ public final class Threads {
      * Waits for a thread to end, up to the timeout or until the caller is interrupted. Returns false if the thread
      * still runs.
      */
-    public static boolean join(Thread thread, Duration limit) {
-        untilInterrupted(() -> TimeUnit.NANOSECONDS.timedJoin(thread, limit.toNanos()));
+    public static boolean join(Thread thread, Duration timeout) {
+        runUntilInterrupted(() -> TimeUnit.NANOSECONDS.timedJoin(thread, timeout.toNanos()));
         return !thread.isAlive();
     }
 
@@ -62,16 +62,16 @@ public final class Threads {
         void run() throws InterruptedException;
     }
 
-    private static Executor background() {
-        if (Runtime.version().feature() < VIRTUAL_FROM) {
-            return Executors.newCachedThreadPool(daemons("background-"));
+    private static Executor createBackgroundExecutor() {
+        if (Runtime.version().feature() < VIRTUAL_THREADS_MIN_JAVA) {
+            return Executors.newCachedThreadPool(daemonFactory("background-"));
         }
         try {
             Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-            ThreadFactory virtual = (ThreadFactory) Class.forName("java.lang.Thread$Builder")
+            ThreadFactory virtualThreadFactory = (ThreadFactory) Class.forName("java.lang.Thread$Builder")
                     .getMethod("factory")
                     .invoke(builder);
-            return task -> virtual.newThread(task).start();
+            return task -> virtualThreadFactory.newThread(task).start();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("every Java from 21 on has virtual threads", e);
         }

@@ -10,7 +10,7 @@ public final class ShortCycle {
      * The longest cycle that counts as short. In such a cycle, waking a thread or waiting for a CPU core takes a
      * significant part of the time.
      */
-    public static final long MICROS = 10_000;
+    public static final long MAX_MICROS = 10_000;
 
     private ShortCycle() {}
 }

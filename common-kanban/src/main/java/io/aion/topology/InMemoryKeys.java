@@ -39,7 +39,7 @@ public record InMemoryKeys(Map<String, Boolean> entries) {
      *
      * @throws IllegalArgumentException if it is not a JSON object of booleans
      */
-    public static InMemoryKeys read(String value) {
+    public static InMemoryKeys parse(String value) {
         Map<String, Boolean> entries = new TreeMap<>();
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), value)) {
             if (in.nextToken() == JsonToken.START_OBJECT) {
@@ -57,7 +57,7 @@ public record InMemoryKeys(Map<String, Boolean> entries) {
     }
 
     /** Formats the value of {@link #VARIABLE}. The keys are sorted, because a changed value restarts the instance. */
-    public String write() {
+    public String toJson() {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             out.writeStartObject();
@@ -68,14 +68,14 @@ public record InMemoryKeys(Map<String, Boolean> entries) {
     }
 
     /** Returns whether the microservice sends or receives in memory. */
-    public boolean applies() {
+    public boolean usesMemory() {
         return !entries.isEmpty();
     }
 
     /** Returns whether an output with this routing key is sent in memory. An output for another device never is. */
-    public boolean covers(String routingKey) {
-        return applies()
-                && FinishedKey.read(routingKey)
+    public boolean isInMemory(String routingKey) {
+        return usesMemory()
+                && OutputRoutingKey.parse(routingKey)
                         .filter(key -> key.device().isEmpty())
                         .map(key -> entries.getOrDefault(
                                 key.connectionKey(), entries.getOrDefault(Kanban.DEFAULT_KEY, false)))

@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
  * through the exchange {@code route.<service>} to each receiver's queue {@code before.<service>.<NNN>}. AION's service
  * broker declares these from services.yml.
  *
- * <p>A batch is one message with many kanban. A batch of machine readings goes to receivers through {@link #BATCHES}. A
+ * <p>A batch is one message with many kanban. A batch of machine readings goes to receivers through {@link #BATCH_EXCHANGE}. A
  * batch of log copies has the {@link #batchKey}, and goes only to the log.
  */
 public final class Names {
 
     /** The stream that holds a copy of every finished kanban. */
-    public static final String LOG = "kanban.log";
+    public static final String LOG_STREAM = "kanban.log";
     /** The exchange and queue for kanban that match no entry of their sender's {@code nextService}. */
     public static final String UNROUTED = "unrouted";
     /** The dead-letter exchange and queue. */
     public static final String DEAD = "dead";
 
     /** The queue for other devices' notices about erased personal data. It is also the sender name in those notices. */
-    public static final String ERASURES = "aion-erasures";
+    public static final String ERASURES_QUEUE = "aion-erasures";
 
     public static final String AFTER_PREFIX = "after.";
     public static final String ROUTE_PREFIX = "route.";
@@ -37,13 +37,13 @@ public final class Names {
     /** The prefix of the temporary exchanges that exist while a route changes. */
     public static final String SWITCH_PREFIX = "aion.switch.";
 
-    /** The prefix of the exchange through which the service broker can divert a sender's kanban to {@link #HELD}. */
+    /** The prefix of the exchange through which the service broker can divert a sender's kanban to {@link #HOLD_QUEUE}. */
     public static final String HOLD_PREFIX = "aion.hold.";
 
     /** The queue in which new kanban wait while a route between two microservices is being changed. */
-    public static final String HELD = BEFORE_PREFIX + "routes";
+    public static final String HOLD_QUEUE = BEFORE_PREFIX + "routes";
 
-    /** Marks the {@link #intake} of a device's queue. It cannot occur in a name that {@link #escape} has encoded. */
+    /** Marks the {@link #intakeQueue} of a device's queue. It cannot occur in a name that {@link #escape} has encoded. */
     private static final String INTAKE_MARK = "%next";
 
     private static final String DEFAULT_SUFFIX = ".default";
@@ -57,7 +57,7 @@ public final class Names {
     private static final String BATCH_PREFIX = "kanban.batch.";
 
     /** The binding key for receipts, progress reports and batches of log copies. */
-    public static final String NOTICES = "kanban.*.*";
+    public static final String NOTICES_BINDING_KEY = "kanban.*.*";
 
     /** The suffix of a {@link #secondQueue}. */
     public static final String SECOND_SUFFIX = ".next";
@@ -69,9 +69,9 @@ public final class Names {
      * with {@code route.}, because microservices have permission to publish there. The {@code %%} prevents a collision
      * with an escaped service name.
      */
-    public static final String BATCHES = ROUTE_PREFIX + "%%batches";
+    public static final String BATCH_EXCHANGE = ROUTE_PREFIX + "%%batches";
 
-    /** The prefix of a {@link #spill}. */
+    /** The prefix of a {@link #spillQueue}. */
     public static final String SPILL_PREFIX = "spill.";
     /** The suffix of a queue for high-priority kanban. */
     public static final String URGENT_SUFFIX = ".high";
@@ -79,28 +79,28 @@ public final class Names {
     private Names() {}
 
     /** Returns the topic exchange to which a microservice publishes its outputs. */
-    public static String after(String service) {
+    public static String afterExchange(String service) {
         return AFTER_PREFIX + escape(service);
     }
 
     /** Returns the topic exchange that routes by connection key and number. */
-    public static String route(String service) {
+    public static String routeExchange(String service) {
         return ROUTE_PREFIX + escape(service);
     }
 
     /** Returns the topic exchange of the {@code default} entry, which applies if no other key matches. */
-    public static String routeDefault(String service) {
+    public static String defaultRouteExchange(String service) {
         return ROUTE_PREFIX + escape(service) + DEFAULT_SUFFIX;
     }
 
     /** Returns the direct exchange for sending straight to a microservice, with {@link #directKey}. */
-    public static String before(String service) {
+    public static String beforeExchange(String service) {
         return BEFORE_PREFIX + escape(service);
     }
 
     /** Returns the input queue of an instance. */
-    public static String beforeQueue(String service, int number) {
-        return BEFORE_PREFIX + escape(service) + "." + padded(number);
+    public static String beforeQueue(String service, int instanceNumber) {
+        return BEFORE_PREFIX + escape(service) + "." + padNumber(instanceNumber);
     }
 
     /**
@@ -108,53 +108,53 @@ public final class Names {
      * input queue is recreated with another type. The service broker then moves these kanban to the input queue, and
      * deletes the temporary queue.
      */
-    public static String secondQueue(String service, int number) {
-        return beforeQueue(service, number) + SECOND_SUFFIX;
+    public static String secondQueue(String service, int instanceNumber) {
+        return beforeQueue(service, instanceNumber) + SECOND_SUFFIX;
     }
 
     /**
      * Returns a queue's spill: the queue that buffers its kanban on disk, compressed, while its consumer is stalled.
      */
-    public static String spill(String queue) {
+    public static String spillQueue(String queue) {
         return SPILL_PREFIX + queue;
     }
 
-    /** Returns the queue that a {@link #spill} belongs to, or empty if the name is not a spill. */
-    public static Optional<String> spilled(String spill) {
+    /** Returns the queue that a {@link #spillQueue} belongs to, or empty if the name is not a spill. */
+    public static Optional<String> queueOfSpill(String spill) {
         return spill.startsWith(SPILL_PREFIX) ? Optional.of(spill.substring(SPILL_PREFIX.length())) : Optional.empty();
     }
 
     /**
-     * Returns the queue that takes new kanban while the given queue has a {@link #spill}: {@code before.a.001.next} for
+     * Returns the queue that takes new kanban while the given queue has a {@link #spillQueue}: {@code before.a.001.next} for
      * {@code before.a.001}, and {@code device.d%next.a.001} for {@code device.d.a.001}.
      *
      * <p>These names make a downgrade safe. An older release takes such a queue for a {@link #secondQueue} or for the
      * queue of a removed device, and unbinds it. That release would leave a queue with an unknown name bound, and the
      * queue would block senders once it is full.
      */
-    public static String intake(String queue) {
-        int end = (queue + ".").indexOf('.', DEVICE_PREFIX.length());
+    public static String intakeQueue(String queue) {
+        int deviceNameEnd = (queue + ".").indexOf('.', DEVICE_PREFIX.length());
         return queue.startsWith(DEVICE_PREFIX)
-                ? queue.substring(0, end) + INTAKE_MARK + queue.substring(end)
+                ? queue.substring(0, deviceNameEnd) + INTAKE_MARK + queue.substring(deviceNameEnd)
                 : queue + SECOND_SUFFIX;
     }
 
-    /** Returns whether this is the {@link #intake} of a queue for another device. */
+    /** Returns whether this is the {@link #intakeQueue} of a queue for another device. */
     public static boolean isDeviceIntake(String queue) {
         return queue.startsWith(DEVICE_PREFIX) && queue.contains(INTAKE_MARK);
     }
 
     /** Returns the outgoing queue for an instance on another device. */
-    public static String deviceQueue(String device, String service, int number) {
-        return DEVICE_PREFIX + escape(device) + "." + escape(service) + "." + padded(number);
+    public static String deviceQueue(String device, String service, int instanceNumber) {
+        return DEVICE_PREFIX + escape(device) + "." + escape(service) + "." + padNumber(instanceNumber);
     }
 
     /**
      * Returns the outgoing queue for a priority. Urgent kanban have their own queue, because RabbitMQ 3.10's quorum
      * queues lack priorities.
      */
-    public static String deviceQueue(String device, String service, int number, boolean urgent) {
-        return deviceQueue(device, service, number) + (urgent ? URGENT_SUFFIX : "");
+    public static String deviceQueue(String device, String service, int instanceNumber, boolean urgent) {
+        return deviceQueue(device, service, instanceNumber) + (urgent ? URGENT_SUFFIX : "");
     }
 
     /** Returns the outgoing queue for kanban that address a device with {@code nextDeviceName}. */
@@ -173,81 +173,81 @@ public final class Names {
      * Returns the queue {@code to.<service>.<NNN>}. An instance that can publish only by queue name sends its outputs
      * there, and RabbitMQ forwards them to the exchange {@code after.<service>}.
      */
-    public static String toQueue(String service, int number) {
-        return TO_PREFIX + escape(service) + "." + padded(number);
+    public static String toQueue(String service, int instanceNumber) {
+        return TO_PREFIX + escape(service) + "." + padNumber(instanceNumber);
     }
 
     /** Returns the one-message queue that tells the service broker to start a microservice on demand. */
-    public static String activate(String service) {
+    public static String activationQueue(String service) {
         return ACTIVATE_PREFIX + escape(service);
     }
 
     /** Returns the routing key of an output: {@code <connectionKey>.<number>}. */
-    public static String afterKey(String connectionKey, int number) {
-        return escape(connectionKey) + "." + number;
+    public static String afterKey(String connectionKey, int instanceNumber) {
+        return escape(connectionKey) + "." + instanceNumber;
     }
 
     /**
      * Returns the routing key of an output for another device: {@code <connectionKey>.<number>.device.<device>}. Its
      * four words match no {@code nextService} binding.
      */
-    public static String afterKey(String connectionKey, int number, String device) {
-        return afterKey(connectionKey, number) + "." + deviceQueue(device);
+    public static String afterKey(String connectionKey, int instanceNumber, String device) {
+        return afterKey(connectionKey, instanceNumber) + "." + deviceQueue(device);
     }
 
     /** Returns the binding key that matches every {@link #afterKey(String, int, String)} for a device. */
-    public static String anyAfterKey(String device) {
+    public static String deviceBindingKey(String device) {
         return "*.*." + deviceQueue(device);
     }
 
     /**
-     * Returns the routing key on {@link #after(String)} of a receipt, which reports kanban that were handled without
+     * Returns the routing key on {@link #afterExchange(String)} of a receipt, which reports kanban that were handled without
      * output. It is routed only to the log.
      */
-    public static String receiptKey(int number) {
-        return RECEIPT_PREFIX + number;
+    public static String receiptKey(int instanceNumber) {
+        return RECEIPT_PREFIX + instanceNumber;
     }
 
-    /** Returns the routing key of a progress report on {@link #after(String)}. It is routed only to the log. */
-    public static String progressKey(int number) {
-        return PROGRESS_PREFIX + number;
+    /** Returns the routing key of a progress report on {@link #afterExchange(String)}. It is routed only to the log. */
+    public static String progressKey(int instanceNumber) {
+        return PROGRESS_PREFIX + instanceNumber;
     }
 
-    /** Returns the routing key of a batch of log copies on {@link #after(String)}. It is routed only to the log. */
-    public static String batchKey(int number) {
-        return BATCH_PREFIX + number;
+    /** Returns the routing key of a batch of log copies on {@link #afterExchange(String)}. It is routed only to the log. */
+    public static String batchKey(int instanceNumber) {
+        return BATCH_PREFIX + instanceNumber;
     }
 
     /** Returns whether the routing key belongs to a batch of log copies. */
-    public static boolean isBatch(String routingKey) {
+    public static boolean isBatchKey(String routingKey) {
         return routingKey.startsWith(BATCH_PREFIX);
     }
 
     /** Returns whether the routing key belongs to a progress report. */
-    public static boolean isProgress(String routingKey) {
+    public static boolean isProgressKey(String routingKey) {
         return routingKey.startsWith(PROGRESS_PREFIX);
     }
 
     /** Returns whether the routing key belongs to a receipt. */
-    public static boolean isReceipt(String routingKey) {
+    public static boolean isReceiptKey(String routingKey) {
         return routingKey.startsWith(RECEIPT_PREFIX);
     }
 
-    /** Returns an instance's routing key on {@link #before(String)}. */
-    public static String directKey(int number) {
-        return Integer.toString(number);
+    /** Returns an instance's routing key on {@link #beforeExchange(String)}. */
+    public static String directKey(int instanceNumber) {
+        return Integer.toString(instanceNumber);
     }
 
     /** Pads an instance number to at least three digits. */
-    public static String padded(int number) {
+    public static String padNumber(int instanceNumber) {
         // String.format is too slow, because log readers call this for each kanban.
-        String digits = Integer.toString(number);
+        String digits = Integer.toString(instanceNumber);
         return digits.length() < 3 ? "0".repeat(3 - digits.length()) + digits : digits;
     }
 
     /** Returns an instance's name, {@code <service>-<NNN>}, as used for pods, hosts and log files. */
-    public static String instance(String service, int number) {
-        return service + "-" + padded(number);
+    public static String instanceName(String service, int instanceNumber) {
+        return service + "-" + padNumber(instanceNumber);
     }
 
     /**
@@ -277,8 +277,8 @@ public final class Names {
             return new Instance("", 0);
         }
         String digits = queue.substring(dot + 1);
-        boolean number = digits.length() <= 9 && digits.chars().allMatch(c -> c >= '0' && c <= '9');
-        if (digits.isEmpty() || !number) {
+        boolean isNumeric = digits.length() <= 9 && digits.chars().allMatch(c -> c >= '0' && c <= '9');
+        if (digits.isEmpty() || !isNumeric) {
             return new Instance("", 0);
         }
         return new Instance(unescape(queue.substring(BEFORE_PREFIX.length(), dot)), Integer.parseInt(digits));
@@ -298,11 +298,11 @@ public final class Names {
         StringBuilder out = new StringBuilder(escaped.length());
         for (int i = 0; i < escaped.length(); i++) {
             char c = escaped.charAt(i);
-            boolean code = c == '%'
+            boolean isEscape = c == '%'
                     && i + 2 < escaped.length()
                     && HexFormat.isHexDigit(escaped.charAt(i + 1))
                     && HexFormat.isHexDigit(escaped.charAt(i + 2));
-            if (code) {
+            if (isEscape) {
                 out.append((char) Integer.parseInt(escaped, i + 1, i + 3, 16));
                 i += 2;
             } else {

@@ -27,7 +27,7 @@ public record StuckQueue(
      * The prefix of the outage text of a rule, which is a built-in microservice that only computes. The rest of the
      * text gives the cause and the fix.
      */
-    public static final String CANT_JUDGE = "can't judge: ";
+    public static final String CANNOT_JUDGE_PREFIX = "can't judge: ";
     /** The outage text of a rule that is blocked by a full queue. Only the service broker knows which queue. */
-    public static final String NEXT_FULL = "the queue of a next microservice is full";
+    public static final String NEXT_QUEUE_FULL = "the queue of a next microservice is full";
 }

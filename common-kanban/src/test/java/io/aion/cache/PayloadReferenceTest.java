@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import java.time.Clock;
@@ -25,19 +25,19 @@ class PayloadReferenceTest {
     void isReadAsItWasWritten() {
         for (Place place : Place.values()) {
             PayloadReference one = GOOD.withPlace(place);
-            Kanban sent = PayloadMetadata.with(Kanban.of(Map.of("n", 1)), Map.of("image", one));
+            Kanban sent = PayloadMetadata.withReferences(Kanban.of(Map.of("n", 1)), Map.of("image", one));
             Kanban came = KanbanCodec.fromJson(KanbanCodec.toJson(sent));
             assertThat(came.metadata()).containsEntry("n", 1L);
             assertThat(PayloadMetadata.get(came, "image")).isEqualTo(one);
-            assertThat(PayloadMetadata.all(came)).isEqualTo(Map.of("image", one));
+            assertThat(PayloadMetadata.allReferences(came)).isEqualTo(Map.of("image", one));
         }
         Map<String, Object> forOne = new HashMap<>(GOOD.toMetadata());
         forOne.remove("readers");
-        assertThat(PayloadReference.read(forOne).readers()).isEqualTo(1);
+        assertThat(PayloadReference.fromMetadata(forOne).readers()).isEqualTo(1);
         assertThat(GOOD.cacheKey()).isEqualTo("aion:payload:camera_1:" + KEY);
-        assertThat(PayloadReference.read(with("bytes", 9.0)).bytes()).isEqualTo(9);
-        assertThat(PayloadReference.read(with("of", "x".repeat(255))).of()).hasSize(255);
-        assertThat(PayloadReference.read(with("of", "..a")).of()).isEqualTo("..a");
+        assertThat(PayloadReference.fromMetadata(with("bytes", 9.0)).bytes()).isEqualTo(9);
+        assertThat(PayloadReference.fromMetadata(with("of", "x".repeat(255))).of()).hasSize(255);
+        assertThat(PayloadReference.fromMetadata(with("of", "..a")).of()).isEqualTo("..a");
     }
 
     @Test
@@ -86,21 +86,21 @@ class PayloadReferenceTest {
                 .isThrownBy(() -> PayloadMetadata.get(kanban, "bad"))
                 .withMessage("its payload 'bad' has a bad reference: in is neither cache nor file");
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanban, "b d"));
-        assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.all(kanban));
-        assertThat(PayloadMetadata.unused(PayloadMetadata.raw(kanban), Set.of()))
+        assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.allReferences(kanban));
+        assertThat(PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(kanban), Set.of()))
                 .containsExactly(GOOD);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PayloadMetadata.get(kanban, "other"))
                 .withMessageContaining("no payload 'other'")
                 .withMessageContaining("image");
         assertThatIllegalArgumentException().isThrownBy(() -> PayloadMetadata.get(Kanban.empty(), "image"));
-        assertThat(PayloadMetadata.all(Kanban.empty())).isEmpty();
-        Kanban none = Kanban.of(Map.of(PayloadMetadata.MEMBER, "none"));
+        assertThat(PayloadMetadata.allReferences(Kanban.empty())).isEmpty();
+        Kanban none = Kanban.of(Map.of(PayloadMetadata.METADATA_KEY, "none"));
         assertThatIllegalArgumentException().isThrownBy(() -> PayloadMetadata.get(none, "image"));
-        assertThat(PayloadMetadata.all(none)).isEmpty();
-        assertThat(PayloadMetadata.all(PayloadMetadata.with(none, Map.of("image", GOOD))))
+        assertThat(PayloadMetadata.allReferences(none)).isEmpty();
+        assertThat(PayloadMetadata.allReferences(PayloadMetadata.withReferences(none, Map.of("image", GOOD))))
                 .isEqualTo(Map.of("image", GOOD));
-        assertThat(PayloadMetadata.unused(PayloadMetadata.raw(none), Set.of())).isEmpty();
+        assertThat(PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(none), Set.of())).isEmpty();
     }
 
     @Test
@@ -109,14 +109,14 @@ class PayloadReferenceTest {
         for (int i = 0; i < 100; i++) {
             hundred.put("p" + i, GOOD.toMetadata());
         }
-        assertThat(PayloadMetadata.all(kanban(hundred))).hasSize(100);
-        assertThat(PayloadMetadata.with(kanban(hundred), Map.of("p7", GOOD))).isNotNull();
-        assertThatExceptionOfType(BadKanban.class)
-                .isThrownBy(() -> PayloadMetadata.with(kanban(hundred), Map.of("more", GOOD)))
+        assertThat(PayloadMetadata.allReferences(kanban(hundred))).hasSize(100);
+        assertThat(PayloadMetadata.withReferences(kanban(hundred), Map.of("p7", GOOD))).isNotNull();
+        assertThatExceptionOfType(InvalidKanbanException.class)
+                .isThrownBy(() -> PayloadMetadata.withReferences(kanban(hundred), Map.of("more", GOOD)))
                 .withMessageContaining("100 payloads at most");
         hundred.put("more", GOOD.toMetadata());
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanban(hundred), "p7"));
-        assertThat(PayloadMetadata.unused(hundred, Set.of())).isEmpty();
+        assertThat(PayloadMetadata.notForwarded(hundred, Set.of())).isEmpty();
     }
 
     @Test
@@ -128,8 +128,8 @@ class PayloadReferenceTest {
         received.put("other", other.toMetadata());
         received.put("file", GOOD.withPlace(Place.FILE).toMetadata());
         Set<String> named = PayloadMetadata.identities(Map.of("renamed", GOOD.toMetadata(), "bad", 1));
-        assertThat(PayloadMetadata.unused(received, named)).containsExactly(other, GOOD.withPlace(Place.FILE));
-        assertThat(PayloadMetadata.unused(received, Set.of())).containsExactly(GOOD, other, GOOD.withPlace(Place.FILE));
+        assertThat(PayloadMetadata.notForwarded(received, named)).containsExactly(other, GOOD.withPlace(Place.FILE));
+        assertThat(PayloadMetadata.notForwarded(received, Set.of())).containsExactly(GOOD, other, GOOD.withPlace(Place.FILE));
     }
 
     @Test
@@ -137,7 +137,7 @@ class PayloadReferenceTest {
         PayloadReference other = new PayloadReference(Place.FILE, "camera_2", KEY, 1, 1);
         Kanban kanban = kanban(Map.of("image", GOOD.toMetadata(), "more", GOOD.toMetadata()));
         Attachment attachment = attach(kanban, Map.of("image", other, "own", Payload.of(new byte[3])));
-        assertThat(PayloadMetadata.all(attachment.kanban()))
+        assertThat(PayloadMetadata.allReferences(attachment.kanban()))
                 .containsEntry("image", other)
                 .containsEntry("more", GOOD)
                 .hasEntrySatisfying(
@@ -165,20 +165,20 @@ class PayloadReferenceTest {
     @Test
     void whatCannotBeIsRefused() {
         for (String name : List.of("", "a b", "a/b", "ü", "x".repeat(65))) {
-            assertThatExceptionOfType(BadKanban.class)
+            assertThatExceptionOfType(InvalidKanbanException.class)
                     .isThrownBy(() -> attach(Kanban.empty(), Map.of(name, Payload.of(new byte[0]))))
                     .withMessageContaining("'" + name + "'");
         }
         byte[] large = new byte[CacheSettings.MAX_VALUE + 1];
-        assertThat(PayloadMetadata.all(
+        assertThat(PayloadMetadata.allReferences(
                         attach(Kanban.empty(), Map.of("a", Payload.of(large))).kanban()))
                 .hasEntrySatisfying("a", one -> assertThat(one.place()).isEqualTo(Place.FILE));
-        assertThatExceptionOfType(BadKanban.class)
+        assertThatExceptionOfType(InvalidKanbanException.class)
                 .isThrownBy(() ->
                         attach(Kanban.empty(), Map.of("a", Payload.of(large).in(Place.CACHE))))
                 .withMessageContaining("the cache takes 16777216 at most");
         for (int readers : new int[] {0, 1_001}) {
-            assertThatExceptionOfType(BadKanban.class)
+            assertThatExceptionOfType(InvalidKanbanException.class)
                     .isThrownBy(() -> attach(
                             Kanban.empty(), Map.of("a", Payload.of(new byte[1]).forReaders(readers))))
                     .withMessageContaining("1 to 1000");
@@ -190,7 +190,7 @@ class PayloadReferenceTest {
     }
 
     private static Kanban kanban(Map<String, ?> payloads) {
-        return Kanban.of(Map.of(PayloadMetadata.MEMBER, payloads));
+        return Kanban.of(Map.of(PayloadMetadata.METADATA_KEY, payloads));
     }
 
     private static Map<String, Object> with(String name, Object value) {
@@ -202,7 +202,7 @@ class PayloadReferenceTest {
     private static void bad(String reason, @Nullable Object value) {
         assertThatExceptionOfType(BadReference.class)
                 .as("%s", value)
-                .isThrownBy(() -> PayloadReference.read(value))
+                .isThrownBy(() -> PayloadReference.fromMetadata(value))
                 .withMessageContaining(reason);
     }
 }

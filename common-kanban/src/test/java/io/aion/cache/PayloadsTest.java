@@ -284,7 +284,7 @@ class PayloadsTest {
     }
 
     private static Kanban kanban(PayloadReference reference) {
-        return PayloadMetadata.with(Kanban.empty(), Map.of("image", reference));
+        return PayloadMetadata.withReferences(Kanban.empty(), Map.of("image", reference));
     }
 
     private static Path file(Path file, Instant modified) throws IOException {

@@ -122,7 +122,7 @@ class HandlingTest {
                                 "of",
                                 "a_1",
                                 "key",
-                                KanbanId.first(Clock.systemUTC()),
+                                KanbanId.newFlowId(Clock.systemUTC()),
                                 "bytes",
                                 3,
                                 "readers",

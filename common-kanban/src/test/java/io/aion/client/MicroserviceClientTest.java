@@ -69,7 +69,7 @@ class MicroserviceClientTest {
                 var connection = host.connect();
                 Channel channel = connection.createChannel()) {
             declare(channel);
-            channel.queueBind("done", Names.after("b"), Names.receiptKey(2));
+            channel.queueBind("done", Names.afterExchange("b"), Names.receiptKey(2));
             List<String> threads = Collections.synchronizedList(new ArrayList<>());
             InstanceEnvironment inCycle = InstanceEnvironment.of(Map.of(
                     "AION_AMQP_URL", host.amqp(), "SERVICE_NAME", "b", "MS_NUMBER", "2", "AION_CYCLE_MICROS", "1000"));
@@ -159,14 +159,14 @@ class MicroserviceClientTest {
         String queue = Names.beforeQueue("b", 2);
         channel.queueDeclare(
                 queue, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
-        channel.exchangeDeclare(Names.after("a"), "topic", true);
-        channel.queueBind(queue, Names.after("a"), Names.afterKey("to-b", 2));
-        channel.exchangeDeclare(Names.after("b"), "topic", true);
+        channel.exchangeDeclare(Names.afterExchange("a"), "topic", true);
+        channel.queueBind(queue, Names.afterExchange("a"), Names.afterKey("to-b", 2));
+        channel.exchangeDeclare(Names.afterExchange("b"), "topic", true);
         channel.queueDeclare(Names.deviceQueue("edge-2"), true, false, false, Map.of("x-queue-type", "quorum"));
-        channel.queueBind(Names.deviceQueue("edge-2"), Names.after("a"), Names.anyAfterKey("edge-2"));
-        channel.queueBind(Names.deviceQueue("edge-2"), Names.after("b"), Names.anyAfterKey("edge-2"));
+        channel.queueBind(Names.deviceQueue("edge-2"), Names.afterExchange("a"), Names.deviceBindingKey("edge-2"));
+        channel.queueBind(Names.deviceQueue("edge-2"), Names.afterExchange("b"), Names.deviceBindingKey("edge-2"));
         channel.queueDeclare("done", true, false, false, Map.of("x-queue-type", "quorum"));
-        channel.queueBind("done", Names.after("b"), Names.afterKey("alert", 2));
+        channel.queueBind("done", Names.afterExchange("b"), Names.afterKey("alert", 2));
     }
 
     private static MicroserviceClient connect(TestVirtualHost host, String service, int number) {

@@ -60,15 +60,15 @@ class PayloadsOverRabbitTest {
         channel.queueDeclare(
                 queue, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
         for (String service : List.of(camera, watch)) {
-            channel.exchangeDeclare(Names.after(service), "topic", true);
+            channel.exchangeDeclare(Names.afterExchange(service), "topic", true);
         }
-        channel.queueBind(queue, Names.after(camera), "default.1");
+        channel.queueBind(queue, Names.afterExchange(camera), "default.1");
         channel.exchangeDeclare(Names.DEAD, "fanout", true);
         for (String end : List.of("out", "log", "dead")) {
             channel.queueDeclare(end, true, false, false, Map.of("x-queue-type", "quorum"));
         }
-        channel.queueBind("out", Names.after(watch), "default.1");
-        channel.queueBind("log", Names.after(watch), Names.receiptKey(1));
+        channel.queueBind("out", Names.afterExchange(watch), "default.1");
+        channel.queueBind("log", Names.afterExchange(watch), Names.receiptKey(1));
         channel.queueBind("dead", Names.DEAD, "");
     }
 
@@ -175,7 +175,7 @@ class PayloadsOverRabbitTest {
 
     private void put(Kanban kanban) throws Exception {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
-                .contentType(KanbanCodec.JSON)
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .messageId(UUID.randomUUID().toString())
                 .deliveryMode(2)
                 .build();

@@ -73,7 +73,7 @@ class KanbanCodecTest {
         byte[] bytes = KanbanCodec.toProto(kanban).toByteArray();
         assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(PROTOBUF);
         assertThat(KanbanCodec.decode("application/x-protobuf", bytes))
-                .isEqualTo(new KanbanCodec.Decoded(kanban, false));
+                .isEqualTo(new KanbanCodec.DecodedBody(kanban, false));
     }
 
     @Test
@@ -115,21 +115,21 @@ class KanbanCodecTest {
     void whatSaysJsonAndIsNotIsBadAndNeverQuoted() {
         for (String body :
                 List.of("{\"a\":", "", "{\"a\":secret}", "{} {}", "{\"a\":1e999}", "{'a':1}", "{\"a\":1,}")) {
-            assertThatExceptionOfType(BadKanban.class)
+            assertThatExceptionOfType(InvalidKanbanException.class)
                     .isThrownBy(() -> decode(body))
                     .satisfies(e -> assertThat(e.reason()).isNotEmpty().doesNotContain("secret"));
         }
-        assertThatExceptionOfType(BadKanban.class)
+        assertThatExceptionOfType(InvalidKanbanException.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/json", new byte[] {'{', '"', (byte) 0xff, '"', '}'}));
     }
 
     @Test
     void whatSaysProtobufAndIsNotIsBad() {
         byte[] bytes = KanbanCodec.toProto(sample()).toByteArray();
-        assertThatExceptionOfType(BadKanban.class)
+        assertThatExceptionOfType(InvalidKanbanException.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/x-protobuf", Arrays.copyOf(bytes, bytes.length - 3)))
                 .satisfies(e -> assertThat(e.reason()).contains("not a StatusKanban"));
-        assertThatExceptionOfType(BadKanban.class)
+        assertThatExceptionOfType(InvalidKanbanException.class)
                 .isThrownBy(() ->
                         KanbanCodec.decode("application/x-protobuf", "{\"a\":1}".getBytes(StandardCharsets.UTF_8)));
     }
@@ -148,7 +148,7 @@ class KanbanCodecTest {
     @Test
     void aBodyWithoutContentTypeIsTakenForWhatItLooksLike() {
         byte[] json = JSON.getBytes(StandardCharsets.UTF_8);
-        assertThat(KanbanCodec.decode(null, json)).isEqualTo(new KanbanCodec.Decoded(sample(), false));
+        assertThat(KanbanCodec.decode(null, json)).isEqualTo(new KanbanCodec.DecodedBody(sample(), false));
         assertThat(KanbanCodec.decode(null, "{not json".getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(foreign(Map.of("body", "{not json")));
     }
@@ -158,7 +158,7 @@ class KanbanCodecTest {
         String deep = "{\"metadata\":" + "{\"a\":".repeat(10_000) + "1" + "}".repeat(10_000) + "}";
         assertBad(deep, "nested deeper than 100");
         assertBad("{\"metadata\":{\"a\":" + "[".repeat(10_000) + "]".repeat(10_000) + "}}", "nested deeper than 100");
-        assertThatExceptionOfType(BadKanban.class)
+        assertThatExceptionOfType(InvalidKanbanException.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/x-protobuf", deepProtobuf(10_000)))
                 .withMessageContaining("nested deeper than 100");
         assertThat(KanbanCodec.decode("application/x-protobuf", deepProtobuf(98))
@@ -196,7 +196,7 @@ class KanbanCodecTest {
         byte[] entry = message(2, list);
         byte[] body = message(9, message(1, entry));
         long before = allocated();
-        assertThatExceptionOfType(BadKanban.class)
+        assertThatExceptionOfType(InvalidKanbanException.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/x-protobuf", body))
                 .withMessageContaining("more than 50000 values");
         assertThat(allocated() - before).isLessThan(20_000_000);
@@ -214,7 +214,7 @@ class KanbanCodecTest {
                                         .setNumberValue(Double.POSITIVE_INFINITY)
                                         .build()))
                 .build();
-        assertThatExceptionOfType(BadKanban.class).isThrownBy(() -> KanbanCodec.fromProto(infinite));
+        assertThatExceptionOfType(InvalidKanbanException.class).isThrownBy(() -> KanbanCodec.fromProto(infinite));
     }
 
     @Test
@@ -253,30 +253,30 @@ class KanbanCodecTest {
         return bytes.toByteArray();
     }
 
-    private static KanbanCodec.Decoded decode(String json) {
+    private static KanbanCodec.DecodedBody decode(String json) {
         return KanbanCodec.decode("application/json", json.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static KanbanCodec.Decoded foreign(Map<String, Object> metadata) {
-        return new KanbanCodec.Decoded(Kanban.of(Collections.unmodifiableMap(metadata)), true);
+    private static KanbanCodec.DecodedBody foreign(Map<String, Object> metadata) {
+        return new KanbanCodec.DecodedBody(Kanban.of(Collections.unmodifiableMap(metadata)), true);
     }
 
     private static void assertBad(String json, String reason) {
-        assertThatExceptionOfType(BadKanban.class)
+        assertThatExceptionOfType(InvalidKanbanException.class)
                 .isThrownBy(() -> decode(json))
                 .withMessageContaining(reason);
     }
 
     /** What the writer refuses the readers refuse too. */
     private static void assertOver(Kanban kanban, KanbanLimits limits, String reason) {
-        assertThatExceptionOfType(BadKanban.class)
+        assertThatExceptionOfType(InvalidKanbanException.class)
                 .isThrownBy(() -> KanbanCodec.toJson(kanban, limits))
                 .withMessageContaining(reason);
         if (limits != KanbanLimits.STANDARD) {
             byte[] json = KanbanCodec.toJson(kanban);
-            assertThatExceptionOfType(BadKanban.class)
+            assertThatExceptionOfType(InvalidKanbanException.class)
                     .isThrownBy(() -> KanbanCodec.decode("application/json", json, limits));
-            assertThatExceptionOfType(BadKanban.class)
+            assertThatExceptionOfType(InvalidKanbanException.class)
                     .isThrownBy(() -> KanbanCodec.fromProto(KanbanCodec.toProto(kanban), limits));
         }
     }

@@ -15,29 +15,29 @@ class KanbanForGrpcTest {
     @Test
     void whatTheParsersOfGrpcTakeIsKnown() throws Exception {
         Kanban deepest = Kanban.of(levels(33));
-        KanbanCodec.checkForGrpc(deepest);
+        KanbanCodec.checkGrpcNesting(deepest);
         Request passedOn =
                 Request.newBuilder().setMessage(KanbanCodec.toProto(deepest)).build();
         assertThat(Request.parseFrom(passedOn.toByteArray())).isEqualTo(passedOn);
-        assertThatExceptionOfType(BadKanban.class)
-                .isThrownBy(() -> KanbanCodec.checkForGrpc(Kanban.of(levels(34))))
+        assertThatExceptionOfType(InvalidKanbanException.class)
+                .isThrownBy(() -> KanbanCodec.checkGrpcNesting(Kanban.of(levels(34))))
                 .withMessageContaining("nested too deeply");
         Object list = 1;
         for (int level = 0; level < 49; level++) {
             list = List.of(list);
         }
         Map<String, Object> lists = Map.of("list", list);
-        assertThatExceptionOfType(BadKanban.class)
-                .isThrownBy(() -> KanbanCodec.checkForGrpc(Kanban.of(lists)))
+        assertThatExceptionOfType(InvalidKanbanException.class)
+                .isThrownBy(() -> KanbanCodec.checkGrpcNesting(Kanban.of(lists)))
                 .withMessageContaining("nested too deeply");
-        KanbanCodec.checkForGrpc(Kanban.of(Map.of("list", ((List<?>) list).getFirst())));
+        KanbanCodec.checkGrpcNesting(Kanban.of(Map.of("list", ((List<?>) list).getFirst())));
     }
 
     @Test
     void aWholeNumberThatGrpcWouldRoundIsNamed() {
         for (String exact :
                 List.of("9007199254740992", "-9007199254740994", "18446744073709551616", "0.1", "\"x\"", "null")) {
-            assertThat(KanbanCodec.roundedByGrpc(kanban(exact))).as(exact).isNull();
+            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanban(exact))).as(exact).isNull();
         }
         for (String rounded : List.of(
                 "9007199254740993",
@@ -45,7 +45,7 @@ class KanbanForGrpcTest {
                 "9223372036854775807",
                 "18446744073709551615",
                 "[1, {\"a\": 9007199254740993}]")) {
-            assertThat(KanbanCodec.roundedByGrpc(kanban(rounded))).as(rounded).isEqualTo("id");
+            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanban(rounded))).as(rounded).isEqualTo("id");
         }
     }
 

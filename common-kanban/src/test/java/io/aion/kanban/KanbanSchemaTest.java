@@ -101,9 +101,9 @@ class KanbanSchemaTest {
 
     private static boolean accepted(String json) {
         try {
-            return !KanbanCodec.decode(KanbanCodec.JSON, json.getBytes(StandardCharsets.UTF_8))
+            return !KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, json.getBytes(StandardCharsets.UTF_8))
                     .foreign();
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             return false;
         }
     }

@@ -12,7 +12,7 @@ class TraceContextTest {
 
     private static Trail child(Trail parent, String service, String traceparent) {
         return new Trail(
-                KanbanId.derived(parent.id(), service, 1, 0),
+                KanbanId.derive(parent.id(), service, 1, 0),
                 parent.flow(),
                 List.of(parent.id()),
                 service,
@@ -24,7 +24,7 @@ class TraceContextTest {
     }
 
     private static Trail first(String traceparent) {
-        String id = KanbanId.first(Clock.systemUTC());
+        String id = KanbanId.newFlowId(Clock.systemUTC());
         return new Trail(id, id, List.of(), "a", 1, 1, 0, 0, traceparent);
     }
 

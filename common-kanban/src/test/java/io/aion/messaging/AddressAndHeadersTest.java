@@ -45,11 +45,11 @@ class AddressAndHeadersTest {
     @Test
     void aTrailSurvivesTheProperties() {
         Trail trail = new Trail("i", "f", List.of("a", "b"), "s", 3, 1, 2, 3, "00-a-b-01");
-        AMQP.BasicProperties properties = TrailHeaders.write(trail, "application/json");
+        AMQP.BasicProperties properties = TrailHeaders.toProperties(trail, "application/json");
         assertThat(TrailHeaders.read(properties, Clock.systemUTC())).isEqualTo(trail);
         assertThat(properties.getDeliveryMode()).isEqualTo(2);
         Trail first = Trail.first("i", "", 0, 9);
-        assertThat(TrailHeaders.read(TrailHeaders.write(first, "x/y"), Clock.systemUTC()))
+        assertThat(TrailHeaders.read(TrailHeaders.toProperties(first, "x/y"), Clock.systemUTC()))
                 .isEqualTo(first);
     }
 
@@ -58,7 +58,7 @@ class AddressAndHeadersTest {
     void oddPropertiesCountAsAbsent() {
         Map<String, Object> odd = new HashMap<>();
         odd.put(TrailHeaders.SENT, "soon");
-        odd.put(TrailHeaders.NUMBER, List.of(1));
+        odd.put(TrailHeaders.INSTANCE_NUMBER, List.of(1));
         odd.put(TrailHeaders.PARENT, "a,".repeat(40));
         odd.put(TrailHeaders.ENTERED, null);
         odd.put(TrailHeaders.LEFT, "12");
@@ -77,11 +77,11 @@ class AddressAndHeadersTest {
     @Test
     void whatIsDeadSaysWhyAndCanBeMadeAliveAgain() {
         Instant at = Instant.parse("2026-01-02T03:04:05.678901Z");
-        DeadHeaders.Dead dead = new DeadHeaders.Dead("because", "before.a.001", "a", 1, at);
-        Map<String, Object> headers = DeadHeaders.add(Map.of("aion-sent", 5L), dead);
+        DeadHeaders.FailureInfo dead = new DeadHeaders.FailureInfo("because", "before.a.001", "a", 1, at);
+        Map<String, Object> headers = DeadHeaders.addTo(Map.of("aion-sent", 5L), dead);
         assertThat(DeadHeaders.read(headers)).isEqualTo(dead);
-        assertThat(DeadHeaders.without(headers)).isEqualTo(Map.of("aion-sent", 5L));
-        assertThat(DeadHeaders.read(DeadHeaders.add(null, new DeadHeaders.Dead("x".repeat(100_000), "q", "", 0, at)))
+        assertThat(DeadHeaders.removeFrom(headers)).isEqualTo(Map.of("aion-sent", 5L));
+        assertThat(DeadHeaders.read(DeadHeaders.addTo(null, new DeadHeaders.FailureInfo("x".repeat(100_000), "q", "", 0, at)))
                         .reason())
                 .hasSizeLessThan(5_000);
         assertThat(DeadHeaders.read(Map.of(
@@ -100,8 +100,8 @@ class AddressAndHeadersTest {
 
     @Test
     void ofHeadersThatLeaveNoRoomForTheReasonTheSmallOnesStay() {
-        DeadHeaders.Dead dead = new DeadHeaders.Dead("because", "before.a.001", "a", 1, Instant.EPOCH);
-        Map<String, Object> headers = DeadHeaders.add(Map.of("mine", "stays", "large", "x".repeat(130_000)), dead);
+        DeadHeaders.FailureInfo dead = new DeadHeaders.FailureInfo("because", "before.a.001", "a", 1, Instant.EPOCH);
+        Map<String, Object> headers = DeadHeaders.addTo(Map.of("mine", "stays", "large", "x".repeat(130_000)), dead);
         assertThat(headers).containsEntry("mine", "stays").doesNotContainKey("large");
         assertThat(DeadHeaders.read(headers).reason()).startsWith("because; its headers were too large");
     }

@@ -8,7 +8,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import io.aion.kanban.Trail;
 import io.aion.messaging.connection.BrokerConnection;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -64,11 +64,11 @@ class BrokerRestartTest {
                     assertThat(waiting.join(Duration.ofSeconds(2)))
                             .as("it waits")
                             .isFalse();
-                    assertThat(link.fault()).contains("takes nothing", "low on memory");
+                    assertThat(link.failureReason()).contains("takes nothing", "low on memory");
                 }
                 soon().until(() -> got.size() == ALL + 100);
                 assertThat(got).isEqualTo(BrokerScene.upTo(ALL + 100));
-                assertThat(link.fault()).isEmpty();
+                assertThat(link.failureReason()).isEmpty();
             }
         }
     }
@@ -79,13 +79,13 @@ class BrokerRestartTest {
 
     private static void take(List<Long> got, Delivery delivery) {
         got.add(BrokerScene.number(delivery.kanban()));
-        delivery.handled();
+        delivery.acknowledge();
     }
 
     private static void sendAll(KanbanSender sender, int from, int to) {
         try {
             for (int i = from; i < to; i++) {
-                sender.send(Target.queue(QUEUE), BrokerScene.numbered(i), Trail.first("k" + i, "s", 1, 0));
+                sender.send(PublishTarget.forQueue(QUEUE), BrokerScene.numbered(i), Trail.first("k" + i, "s", 1, 0));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -7,7 +7,7 @@ import com.rabbitmq.client.GetResponse;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -71,7 +71,7 @@ public final class BrokerScene implements AutoCloseable {
 
     /** The exchange of a service, with one queue behind it that keeps all it finishes. */
     public String after(String service) throws IOException {
-        channel.exchangeDeclare(Names.after(service), "topic", true);
+        channel.exchangeDeclare(Names.afterExchange(service), "topic", true);
         return behind(service, "all");
     }
 
@@ -79,7 +79,7 @@ public final class BrokerScene implements AutoCloseable {
     public String behind(String service, String name) throws IOException {
         String queue = "finished." + service + "." + name;
         channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
-        channel.queueBind(queue, Names.after(service), "#");
+        channel.queueBind(queue, Names.afterExchange(service), "#");
         return queue;
     }
 
@@ -87,7 +87,7 @@ public final class BrokerScene implements AutoCloseable {
     public void fill(String queue, int from, int to) throws InterruptedException {
         try (KanbanSender sender = KanbanSender.open(address, SenderSettings.DEFAULT, CLOCK)) {
             for (int i = from; i < to; i++) {
-                sender.send(Target.queue(queue), numbered(i), Trail.first("k" + i, "source", 1, 0));
+                sender.send(PublishTarget.forQueue(queue), numbered(i), Trail.first("k" + i, "source", 1, 0));
             }
         }
     }

@@ -82,10 +82,10 @@ class BrokerTlsTest {
     void aFileThatIsNotThereOrHoldsNothingIsNamed() throws Exception {
         Path empty = Files.writeString(folder.resolve("empty.crt"), "");
 
-        assertThatThrownBy(() -> BrokerTls.context(URI.create("amqps://h/v?cacertfile=/none/ca.crt")))
+        assertThatThrownBy(() -> BrokerTls.createSslContext(URI.create("amqps://h/v?cacertfile=/none/ca.crt")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("/none/ca.crt");
-        assertThatThrownBy(() -> BrokerTls.context(URI.create("https://h?cacertfile=" + empty)))
+        assertThatThrownBy(() -> BrokerTls.createSslContext(URI.create("https://h?cacertfile=" + empty)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no certificate is in " + empty);
     }

@@ -11,7 +11,7 @@ class ThreadsTest {
     @Test
     void aJoinEndsAtItsLimitOrAnInterruptOrWithTheThread() {
         CountDownLatch end = new CountDownLatch(1);
-        Thread thread = Threads.daemons("test-").newThread(() -> Threads.untilInterrupted(end::await));
+        Thread thread = Threads.daemonFactory("test-").newThread(() -> Threads.runUntilInterrupted(end::await));
         assertThat(Threads.join(thread, Duration.ofMinutes(1)))
                 .as("not started")
                 .isTrue();

@@ -24,17 +24,17 @@ class SteadyClockTest {
         pass(Duration.ofSeconds(10));
         wall.now = wall.now.minus(Duration.ofHours(1));
         assertThat(clock.now()).isEqualTo(began.plusSeconds(10));
-        assertThat(clock.dates().apply(began)).isEqualTo(wall.now.minusSeconds(10));
+        assertThat(clock.toWallTimeConverter().apply(began)).isEqualTo(wall.now.minusSeconds(10));
         wall.now = wall.now.plus(Duration.ofDays(20_000));
         assertThat(clock.now()).isEqualTo(began.plusSeconds(10));
-        assertThat(clock.dates().apply(began)).isEqualTo(wall.now.minusSeconds(10));
+        assertThat(clock.toWallTimeConverter().apply(began)).isEqualTo(wall.now.minusSeconds(10));
     }
 
     @Test
     void aDateIsAsLongAgoAsTheWallClockSaysAndNeverToCome() {
         pass(Duration.ofSeconds(10));
-        assertThat(clock.moment(wall.now.minusSeconds(3))).isEqualTo(clock.now().minusSeconds(3));
-        assertThat(clock.moment(wall.now.plusSeconds(3))).isEqualTo(clock.now());
+        assertThat(clock.toMonotonic(wall.now.minusSeconds(3))).isEqualTo(clock.now().minusSeconds(3));
+        assertThat(clock.toMonotonic(wall.now.plusSeconds(3))).isEqualTo(clock.now());
     }
 
     private void pass(Duration time) {

@@ -6,7 +6,7 @@ import io.aion.services.Microservice.Next;
 import io.aion.services.Microservice.Pattern;
 import io.aion.services.ServicesFile;
 import io.aion.topology.InMemoryKeys;
-import io.aion.topology.Numbers;
+import io.aion.topology.InstanceNumbers;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -158,7 +158,7 @@ public final class InstanceRoutes {
             }
             Microservice target = file.microservices().get(next.name());
             if (target != null && target.hasQueue()) {
-                int to = next.pattern() == Pattern.FIRST ? 1 : Numbers.same(number, target.scale());
+                int to = next.pattern() == Pattern.FIRST ? 1 : InstanceNumbers.sameOrWrapped(number, target.scale());
                 targets.add(new Destination("", next.name(), to));
             }
         }

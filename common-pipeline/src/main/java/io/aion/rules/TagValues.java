@@ -35,7 +35,7 @@ public final class TagValues {
     public static long eventTime(Map<String, @Nullable Object> metadata, String flow, long fallback) {
         return measuredAt(metadata) instanceof Long time
                 ? time
-                : KanbanId.time(flow).orElse(fallback);
+                : KanbanId.timestampMillis(flow).orElse(fallback);
     }
 
     /**

@@ -38,9 +38,9 @@ public record Cycle(long micros, double goal) {
                 Double.parseDouble(goal.replace("%", "")));
     }
 
-    /** Returns whether the cycle is at most {@link ShortCycle#MICROS}. */
+    /** Returns whether the cycle is at most {@link ShortCycle#MAX_MICROS}. */
     public boolean isShort() {
-        return micros <= ShortCycle.MICROS;
+        return micros <= ShortCycle.MAX_MICROS;
     }
 
     /** Formats the length as in services.yml, such as {@code 0.5ms} or {@code 2s}. */

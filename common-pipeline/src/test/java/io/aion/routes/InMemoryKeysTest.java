@@ -33,23 +33,23 @@ class InMemoryKeysTest {
     @Test
     void anEntryGoesInMemoryOnlyIfAllItsTargetsDo() {
         InMemoryKeys keys = of("sensor");
-        assertThat(keys.write()).isEqualTo("{\"both\":false,\"default\":true,\"done\":false,\"far\":false}");
+        assertThat(keys.toJson()).isEqualTo("{\"both\":false,\"default\":true,\"done\":false,\"far\":false}");
         assertThat(List.of("default.1", "other.1", "both.1", "done.1", "far.1", "default.1.device.there"))
-                .filteredOn(InMemoryKeys.read(keys.write())::covers)
+                .filteredOn(InMemoryKeys.parse(keys.toJson())::isInMemory)
                 .containsExactly("default.1", "other.1");
     }
 
     @Test
     void withoutADefaultEntryOtherKeysGoAsBefore() {
         assertThat(List.of(Names.afterKey("a.b", 2), "default.1", "other.1"))
-                .filteredOn(of("keyed")::covers)
+                .filteredOn(of("keyed")::isInMemory)
                 .containsExactly("a%2Eb.2");
     }
 
     @Test
     void onlyItsOwnSendersAndReceiversAreTold() {
-        assertThat(of("control").write()).isEqualTo("{\"default\":false}");
-        assertThat(of("quick").applies()).isFalse();
+        assertThat(of("control").toJson()).isEqualTo("{\"default\":false}");
+        assertThat(of("quick").usesMemory()).isFalse();
         assertThat(requireNonNull(FILE.microservices().get("control")).fast()).isTrue();
     }
 
@@ -57,7 +57,7 @@ class InMemoryKeysTest {
     void anotherValueIsRefusedByName() {
         for (String value : List.of("yes", "[]", "{\"default\":1}", "{\"default\":true")) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> InMemoryKeys.read(value))
+                    .isThrownBy(() -> InMemoryKeys.parse(value))
                     .withMessageContaining("AION_IN_MEMORY");
         }
     }

@@ -16,7 +16,7 @@ public final class DirectCopy {
     private DirectCopy() {}
 
     /**
-     * Returns the properties for the log copy. The exchange is the target's input exchange, as {@link Names#before}
+     * Returns the properties for the log copy. The exchange is the target's input exchange, as {@link Names#beforeExchange}
      * names it.
      */
     public static AMQP.BasicProperties of(AMQP.BasicProperties properties, String exchange) {

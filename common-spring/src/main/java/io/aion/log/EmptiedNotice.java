@@ -32,14 +32,14 @@ public final class EmptiedNotice {
                 .appId(service)
                 // Mode 2 is persistent.
                 .deliveryMode(2)
-                .headers(Map.of("CC", List.of(Names.LOG), TrailHeaders.SENT, Micros.now(clock)))
+                .headers(Map.of("CC", List.of(Names.LOG_STREAM), TrailHeaders.SENT, Micros.now(clock)))
                 .build();
         channel.basicPublish("", Names.progressKey(0), properties, new byte[0]);
     }
 
     /** Returns the name of the purged microservice, or empty if the entry is not such a notice. */
     public static Optional<String> read(LogEntry entry) {
-        return Names.isProgress(entry.routingKey())
+        return Names.isProgressKey(entry.routingKey())
                         && TYPE.equals(entry.properties().getType())
                 ? Optional.ofNullable(entry.properties().getAppId())
                 : Optional.empty();

@@ -52,7 +52,7 @@ public final class GzippedBody {
         String type = entry.properties().getContentType();
         if (type == null
                 || !type.endsWith(SUFFIX)
-                || !(Names.isBatch(entry.routingKey()) || Names.isReceipt(entry.routingKey()))) {
+                || !(Names.isBatchKey(entry.routingKey()) || Names.isReceiptKey(entry.routingKey()))) {
             return entry;
         }
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(entry.body()))) {

@@ -1,7 +1,7 @@
 package io.aion.log;
 
 import com.rabbitmq.client.AMQP;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
@@ -9,7 +9,7 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
 import java.lang.ref.WeakReference;
 import java.time.Clock;
@@ -56,9 +56,9 @@ public final class LogEntry {
         // Batches of machine readings are published to a common exchange, with the routing key <service>.<number>. Give
         // them the exchange and routing key of any other batch from that sender. FinishedKey parses
         // <connectionKey>.<number>, so here its connectionKey() is the sender's name.
-        FinishedKey sender =
-                exchange.equals(Names.BATCHES) ? FinishedKey.read(routingKey).orElse(null) : null;
-        this.exchange = sender == null ? exchange : Names.after(sender.connectionKey());
+        OutputRoutingKey sender =
+                exchange.equals(Names.BATCH_EXCHANGE) ? OutputRoutingKey.parse(routingKey).orElse(null) : null;
+        this.exchange = sender == null ? exchange : Names.afterExchange(sender.connectionKey());
         this.routingKey = sender == null ? routingKey : Names.batchKey(sender.number());
         queuedInBatch = sender != null;
         bytes = body;
@@ -66,7 +66,7 @@ public final class LogEntry {
         to = body.length;
     }
 
-    private LogEntry(LogEntry batch, LogBatch.Located copy) {
+    private LogEntry(LogEntry batch, LogBatch.IndexEntry copy) {
         queuedInBatch = batch.queuedInBatch;
         offset = batch.offset;
         tag = batch.tag;
@@ -74,8 +74,8 @@ public final class LogEntry {
         exchange = batch.exchange;
         routingKey = copy.routingKey();
         bytes = batch.bytes;
-        from = copy.from();
-        to = copy.to();
+        from = copy.bodyStart();
+        to = copy.bodyEnd();
         trail = copy.trail();
     }
 
@@ -104,7 +104,7 @@ public final class LogEntry {
 
     /** Returns the AMQP properties. For a kanban of a batch, each call builds them, so prefer {@link #trail}. */
     public AMQP.BasicProperties properties() {
-        return properties == null ? TrailHeaders.write(trail(), KanbanCodec.JSON) : properties;
+        return properties == null ? TrailHeaders.toProperties(trail(), KanbanCodec.JSON_CONTENT_TYPE) : properties;
     }
 
     /** Returns the trail. Its ID is that of {@link #id}, so it has one even if the sender set none. */
@@ -127,12 +127,12 @@ public final class LogEntry {
 
     /** Returns a header that is not part of the trail, or an empty string. */
     String header(String name) {
-        return properties == null ? "" : TrailHeaders.text(properties, name);
+        return properties == null ? "" : TrailHeaders.stringValue(properties, name);
     }
 
     /**
      * Returns the exchange on which the message was published. This is the sender's output exchange
-     * {@code after.<service>}, or {@link io.aion.topology.Traced#EXCHANGE}. A batch of machine readings reports its
+     * {@code after.<service>}, or {@link io.aion.topology.TracedRoute#EXCHANGE}. A batch of machine readings reports its
      * sender's output exchange too.
      */
     public String exchange() {
@@ -159,27 +159,27 @@ public final class LogEntry {
      * whole body.
      */
     public long sent() {
-        return properties == null ? trail().sent() : TrailHeaders.sent(properties);
+        return properties == null ? trail().sent() : TrailHeaders.sentMicros(properties);
     }
 
     /**
      * Decodes the body as a kanban, within the size limits {@link KanbanLimits#GRPC}.
      *
-     * @throws BadKanban if the body is invalid
+     * @throws InvalidKanbanException if the body is invalid
      */
-    public KanbanCodec.Decoded content() {
+    public KanbanCodec.DecodedBody content() {
         return KanbanCodec.decode(contentType(), body(), KanbanLimits.GRPC);
     }
 
     /** Returns the content type, or null if the sender set none. */
     public @Nullable String contentType() {
-        return properties == null ? KanbanCodec.JSON : properties.getContentType();
+        return properties == null ? KanbanCodec.JSON_CONTENT_TYPE : properties.getContentType();
     }
 
     /**
      * Decodes the body as a {@link Receipt}, which lists kanban that were handled without an output.
      *
-     * @throws BadKanban if the body is not a receipt
+     * @throws InvalidKanbanException if the body is not a receipt
      */
     public synchronized List<Trail> receipt() {
         List<Trail> trails = cached(receipt);
@@ -201,26 +201,26 @@ public final class LogEntry {
         if (id != null && !id.isEmpty()) {
             return id;
         }
-        return KanbanId.derived(Names.LOG + "@" + offset, exchange, Arrays.hashCode(body()), 0);
+        return KanbanId.derive(Names.LOG_STREAM + "@" + offset, exchange, Arrays.hashCode(body()), 0);
     }
 
     /**
      * Returns all kanban of a batch, in order. For any other message, or a malformed batch, returns just this entry.
      */
     public synchronized List<LogEntry> unpacked() {
-        if (properties == null || !Names.isBatch(routingKey)) {
+        if (properties == null || !Names.isBatchKey(routingKey)) {
             return List.of(this);
         }
         try {
             List<LogEntry> kanban = cached(batch);
             if (kanban == null) {
-                kanban = LogBatch.locate(properties(), bytes).stream()
+                kanban = LogBatch.index(properties(), bytes).stream()
                         .map(copy -> new LogEntry(this, copy))
                         .toList();
                 batch = new WeakReference<>(kanban);
             }
             return kanban;
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             // A malformed batch is passed on whole. kanban-replicator stores its raw body, so that users can inspect
             // it.
             return List.of(this);

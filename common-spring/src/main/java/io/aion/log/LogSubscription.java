@@ -27,7 +27,7 @@ public final class LogSubscription implements AutoCloseable {
 
     /** A delivered message, or the end of the subscription. */
     private sealed interface StreamEvent {
-        record Message(Envelope envelope, AMQP.BasicProperties properties, Spool.Body body) implements StreamEvent {}
+        record Message(Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body) implements StreamEvent {}
 
         record End(String reason) implements StreamEvent {}
     }
@@ -105,7 +105,7 @@ public final class LogSubscription implements AutoCloseable {
     private synchronized void enqueue(Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
         if (!closed) {
             addPending(body.length);
-            arrived.add(new StreamEvent.Message(envelope, properties, spool.keep(body)));
+            arrived.add(new StreamEvent.Message(envelope, properties, spool.store(body)));
         }
     }
 
@@ -163,8 +163,8 @@ public final class LogSubscription implements AutoCloseable {
         }
         return switch (arrived.poll(wait.toNanos(), TimeUnit.NANOSECONDS)) {
             case null -> null;
-            case StreamEvent.Message(Envelope envelope, AMQP.BasicProperties properties, Spool.Body spooled) -> {
-                byte[] body = spooled.take();
+            case StreamEvent.Message(Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody spooled) -> {
+                byte[] body = spooled.readAndRelease();
                 addPending(-body.length);
                 Object offset = properties.getHeaders() == null
                         ? null
@@ -206,7 +206,7 @@ public final class LogSubscription implements AutoCloseable {
         // close would abort the connection.
         sockets.disableDelay();
         try {
-            BrokerConnection.end(channel);
+            BrokerConnection.closeChannel(channel);
         } finally {
             sockets.enableDelay();
         }

@@ -20,7 +20,7 @@ public final class SharedLog implements LogReaderFactory, AutoCloseable {
      * such a short delay. Each follower does its own batching.
      */
     private static final LogReaderSettings SETTINGS = new LogReaderSettings(
-            Names.LOG,
+            Names.LOG_STREAM,
             128, // prefetch
             Duration.ofMillis(5), // read delay
             128, // entries per batch

@@ -5,7 +5,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.BrokerTls;
 import io.aion.messaging.connection.ManagementAddress;
 import io.aion.messaging.connection.UriText;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -51,7 +51,7 @@ public final class ManagementQueues {
     public ManagementQueues(URI management, BrokerAddress address) {
         this.management = management;
         ManagementAddress endpoint = new ManagementAddress(management);
-        api = endpoint.api();
+        api = endpoint.apiUrl();
         ownVhost = address.virtualHost();
         authorization = endpoint.authorization();
     }
@@ -72,10 +72,10 @@ public final class ManagementQueues {
     }
 
     /** Returns whether the target's exchange has a binding with exactly the target's routing key. */
-    public boolean isBound(Target target) throws IOException {
+    public boolean isBound(PublishTarget target) throws IOException {
         return get("/bindings/" + UriText.encode(ownVhost))
                 .valueStream()
-                .anyMatch(binding -> target.equals(new Target(
+                .anyMatch(binding -> target.equals(new PublishTarget(
                         binding.path("source").asString(""),
                         binding.path("routing_key").asString(""))));
     }
@@ -85,7 +85,7 @@ public final class ManagementQueues {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(api + path).toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(BrokerTls.context(management).getSocketFactory());
+            secure.setSSLSocketFactory(BrokerTls.createSslContext(management).getSocketFactory());
         }
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);

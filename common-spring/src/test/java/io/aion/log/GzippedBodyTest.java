@@ -34,8 +34,8 @@ class GzippedBodyTest {
         return new LogEntry(
                 0,
                 0,
-                TrailHeaders.write("rule", 1, 9, Receipt.CONTENT_TYPE + GzippedBody.SUFFIX),
-                Names.after("rule"),
+                TrailHeaders.toProperties("rule", 1, 9, Receipt.CONTENT_TYPE + GzippedBody.SUFFIX),
+                Names.afterExchange("rule"),
                 Names.receiptKey(1),
                 body);
     }

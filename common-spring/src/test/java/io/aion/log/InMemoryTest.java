@@ -12,7 +12,7 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.testing.OnRabbitMq;
@@ -45,7 +45,7 @@ class InMemoryTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration SHORT = Duration.ofMillis(5);
     private static final LogReaderSettings READING =
-            new LogReaderSettings(Names.LOG, 64, SHORT, 10, 1 << 20, SHORT, SOON, SHORT, SHORT);
+            new LogReaderSettings(Names.LOG_STREAM, 64, SHORT, 10, 1 << 20, SHORT, SOON, SHORT, SHORT);
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final String queue = Names.beforeQueue("b", 1);
@@ -63,7 +63,7 @@ class InMemoryTest {
         channel.exchangeBind("route.b", "after.b", "#");
         channel.queueDeclare(NEXT, true, false, false, Map.of());
         channel.queueBind(NEXT, "route.b", "*.1");
-        channel.queueDeclare(Names.LOG, true, false, false, Map.of("x-queue-type", "stream"));
+        channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
     }
 
     @AfterEach
@@ -142,7 +142,7 @@ class InMemoryTest {
     }
 
     private void bindLog() throws Exception {
-        channel.queueBind(Names.LOG, "after.b", "#");
+        channel.queueBind(Names.LOG_STREAM, "after.b", "#");
     }
 
     private MicroserviceClient client() {
@@ -170,7 +170,7 @@ class InMemoryTest {
     private void fill(int count) throws Exception {
         try (KanbanSender sender = KanbanSender.open(new BrokerAddress(host.amqp()), SenderSettings.DEFAULT, CLOCK)) {
             for (int i = 0; i < count; i++) {
-                sender.send(Target.queue(queue), numbered(i), Trail.first("k" + i, "source", 1, 0));
+                sender.send(PublishTarget.forQueue(queue), numbered(i), Trail.first("k" + i, "source", 1, 0));
             }
         }
     }

@@ -136,7 +136,7 @@ class LogFollowerTest {
         // The new stream is shorter, so only the end of this wait tells that it is new.
         try (Noted noted = follow(OLDEST, settings(Duration.ofSeconds(2)))) {
             noted.awaitIds(0, 20);
-            channel.queueDelete(Names.LOG);
+            channel.queueDelete(Names.LOG_STREAM);
             await().atMost(SOON).until(() -> noted.follower.state() instanceof LogState.Waiting);
             assertThat(noted.madeAnew).isFalse();
             makeLog();
@@ -163,7 +163,7 @@ class LogFollowerTest {
     }
 
     private void makeLog() throws IOException {
-        channel.queueDeclare(Names.LOG, true, false, false, Map.of("x-queue-type", "stream"));
+        channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
     }
 
     private void publish(int from, int to) throws Exception {
@@ -174,14 +174,14 @@ class LogFollowerTest {
         for (int i = from; i < to; i++) {
             AMQP.BasicProperties named =
                     new AMQP.BasicProperties.Builder().messageId("k" + i).build();
-            channel.basicPublish("", Names.LOG, named, body);
+            channel.basicPublish("", Names.LOG_STREAM, named, body);
         }
         channel.waitForConfirmsOrDie(SOON.toMillis());
     }
 
     private static LogReaderSettings settings(Duration firstAnswer) {
         return new LogReaderSettings(
-                Names.LOG,
+                Names.LOG_STREAM,
                 64,
                 Duration.ofMillis(5),
                 100,

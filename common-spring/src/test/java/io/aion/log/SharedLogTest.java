@@ -38,7 +38,7 @@ class SharedLogTest {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Clock CLOCK = Clock.systemUTC();
     private static final LogReaderSettings SETTINGS =
-            new LogReaderSettings(Names.LOG, 64, SHORT, 100, 1 << 20, SHORT, SOON, PAUSE, PAUSE);
+            new LogReaderSettings(Names.LOG_STREAM, 64, SHORT, 100, 1 << 20, SHORT, SOON, PAUSE, PAUSE);
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final SharedLog shared = new SharedLog(new BrokerAddress(host.amqp()), CLOCK);
@@ -123,7 +123,7 @@ class SharedLogTest {
 
     @Test
     void followersNoticeAStreamThatWasMadeAnew() throws Exception {
-        channel.queueDelete(Names.LOG);
+        channel.queueDelete(Names.LOG_STREAM);
         soon().until(() -> first.follower.state() instanceof LogState.Waiting
                 && second.follower.state() instanceof LogState.Waiting);
         makeLog();
@@ -167,7 +167,7 @@ class SharedLogTest {
     }
 
     private void makeLog() throws IOException {
-        channel.queueDeclare(Names.LOG, true, false, false, Map.of("x-queue-type", "stream"));
+        channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
     }
 
     private void publish(int count, int bytes) throws Exception {
@@ -175,22 +175,22 @@ class SharedLogTest {
             AMQP.BasicProperties named = new AMQP.BasicProperties.Builder()
                     .messageId("k" + published++)
                     .build();
-            channel.basicPublish("", Names.LOG, named, new byte[bytes]);
+            channel.basicPublish("", Names.LOG_STREAM, named, new byte[bytes]);
         }
         channel.waitForConfirmsOrDie(SOON.toMillis());
     }
 
     /** With more kanban than a follower wants at a time. */
     private void publishBatch() throws Exception {
-        List<LogBatch.Copy> copies = IntStream.range(0, SETTINGS.batchKanban() + 50)
-                .mapToObj(_ -> new LogBatch.Copy(
+        List<LogBatch.KanbanCopy> copies = IntStream.range(0, SETTINGS.batchKanban() + 50)
+                .mapToObj(_ -> new LogBatch.KanbanCopy(
                         "default.1", Trail.first("k" + published++, "a", 1, 1), new byte[] {'{', '}'}))
                 .toList();
-        channel.queueBind(Names.LOG, "amq.fanout", "");
+        channel.queueBind(Names.LOG_STREAM, "amq.fanout", "");
         channel.basicPublish(
                 "amq.fanout",
                 Names.batchKey(1),
-                TrailHeaders.write("a", 1, 1, LogBatch.CONTENT_TYPE),
+                TrailHeaders.toProperties("a", 1, 1, LogBatch.CONTENT_TYPE),
                 LogBatch.write(copies));
         channel.waitForConfirmsOrDie(SOON.toMillis());
     }

@@ -48,7 +48,7 @@ class ApplicationTest {
         host = TestBroker.get().newVirtualHost();
         try (Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
-            channel.queueDeclare(Names.LOG, true, false, false, Map.of("x-queue-type", "stream"));
+            channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
         }
         Files.createDirectories(home.resolve("Data/camera_1"));
         Files.createDirectory(home.resolve("config"));

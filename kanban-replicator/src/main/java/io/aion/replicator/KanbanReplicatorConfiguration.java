@@ -81,7 +81,7 @@ public class KanbanReplicatorConfiguration {
             Clock clock,
             MeterRegistry registry) {
         LogReaderSettings settings = new LogReaderSettings(
-                Names.LOG,
+                Names.LOG_STREAM,
                 properties.prefetch(),
                 properties.gather(),
                 properties.batchKanban(),
@@ -91,7 +91,7 @@ public class KanbanReplicatorConfiguration {
                 properties.firstPause(),
                 properties.longestPause());
         return new Replicator(
-                Names.LOG,
+                Names.LOG_STREAM,
                 readers.reader("kanban-replicator", settings),
                 store,
                 new ReplicatorProgress(registry),

@@ -194,7 +194,7 @@ public final class Replicator implements AutoCloseable {
     }
 
     private static LoggingEventBuilder warnAbout(LogEntry entry) {
-        return KanbanLogLine.about(log.atWarn(), entry.id(), entry.properties().getCorrelationId());
+        return KanbanLogLine.withIds(log.atWarn(), entry.id(), entry.properties().getCorrelationId());
     }
 
     /** Flushes and stops. Anything that could not be stored is read again at the next start. */

@@ -42,7 +42,7 @@ public final class Entries {
         return new LogEntry(
                 0,
                 0,
-                TrailHeaders.write(trail, KanbanCodec.JSON),
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                 "after." + trail.service(),
                 "default.1",
                 KanbanCodec.toJson(kanban));
@@ -55,13 +55,13 @@ public final class Entries {
     /** The kanban {@code k<from>} to {@code k<to - 1>}, a millisecond apart. Each 37th has a broken body. */
     public static LogEntry batch(String service, int from, int to) {
         byte[] body = LogBatch.write(IntStream.range(from, to)
-                .mapToObj(i -> new LogBatch.Copy(
+                .mapToObj(i -> new LogBatch.KanbanCopy(
                         "default.1",
                         trail("k" + i, "k" + i, service, i * 1_000L),
                         i % 37 == 36 ? new byte[] {'{'} : KanbanCodec.toJson(Kanban.of(Map.of("value", i % 3)))))
                 .toList());
-        var properties = TrailHeaders.write(service, 1, START + to * 1_000L, LogBatch.CONTENT_TYPE);
-        return new LogEntry(0, 0, properties, Names.after(service), Names.batchKey(1), body);
+        var properties = TrailHeaders.toProperties(service, 1, START + to * 1_000L, LogBatch.CONTENT_TYPE);
+        return new LogEntry(0, 0, properties, Names.afterExchange(service), Names.batchKey(1), body);
     }
 
     public static Document document(Trail trail, Map<String, ? extends @Nullable Object> metadata) {

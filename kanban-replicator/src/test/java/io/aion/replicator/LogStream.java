@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 public final class LogStream implements AutoCloseable {
 
     private static final String SERVICE = "sensor";
-    private static final String EXCHANGE = Names.after(SERVICE);
+    private static final String EXCHANGE = Names.afterExchange(SERVICE);
 
     private final Connection connection;
     private final Channel channel;
@@ -36,12 +36,12 @@ public final class LogStream implements AutoCloseable {
     public void make(Map<String, Object> limits) throws IOException {
         Map<String, Object> arguments = new java.util.HashMap<>(limits);
         arguments.put("x-queue-type", "stream");
-        channel.queueDeclare(Names.LOG, true, false, false, arguments);
-        channel.queueBind(Names.LOG, EXCHANGE, "#");
+        channel.queueDeclare(Names.LOG_STREAM, true, false, false, arguments);
+        channel.queueBind(Names.LOG_STREAM, EXCHANGE, "#");
     }
 
     public void delete() throws IOException {
-        channel.queueDelete(Names.LOG);
+        channel.queueDelete(Names.LOG_STREAM);
     }
 
     /** Publishes kanban {@code k<from>} to {@code k<to - 1>}; every third begins a flow. */
@@ -58,7 +58,7 @@ public final class LogStream implements AutoCloseable {
                     ? Trail.first(first, SERVICE, 1, sent)
                     : new Trail("k" + i, first, List.of("k" + (i - 1)), SERVICE, 1, sent, sent - 50, sent - 10, "");
             Kanban kanban = Kanban.of(Map.of("number", i, "text", text));
-            publish(TrailHeaders.write(trail, KanbanCodec.JSON), KanbanCodec.toJson(kanban));
+            publish(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), KanbanCodec.toJson(kanban));
             if (i % 500 == 499) {
                 confirm();
             }

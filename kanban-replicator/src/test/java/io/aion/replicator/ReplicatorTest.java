@@ -138,7 +138,7 @@ class ReplicatorTest {
             awaitStored(running, 100);
             // Its end waits for the position, which is written after the kanban.
             running.replicator().close();
-            early = Objects.requireNonNull(running.store().position(Names.LOG));
+            early = Objects.requireNonNull(running.store().position(Names.LOG_STREAM));
         }
         stream.publish(100, 400);
         try (Running running = start()) {
@@ -147,7 +147,7 @@ class ReplicatorTest {
         // As the crash leaves it: the kanban are there, the position is the one before them.
         try (Running other = start()) {
             other.replicator().close();
-            other.store().position(Names.LOG, early);
+            other.store().position(Names.LOG_STREAM, early);
             other.store().flush();
         }
         try (Running running = start()) {

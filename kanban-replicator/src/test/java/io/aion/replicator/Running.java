@@ -22,7 +22,7 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
     /** @param firstAnswer how long it takes to notice a new stream that is shorter than the stored position */
     static Running start(String broker, String storeUrl, Duration firstAnswer) {
         LogReaderSettings settings = new LogReaderSettings(
-                Names.LOG,
+                Names.LOG_STREAM,
                 64,
                 Duration.ofMillis(5),
                 500,
@@ -35,7 +35,7 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
         MeterRegistry meters = new SimpleMeterRegistry();
         ReplicatorProgress progress = new ReplicatorProgress(meters);
         Replicator replicator = new Replicator(
-                Names.LOG,
+                Names.LOG_STREAM,
                 new LogReader(new BrokerAddress(broker), "replicator test", settings),
                 store,
                 progress,

@@ -27,17 +27,17 @@ final class ChainedDevice implements AutoCloseable {
         try (Connection connection = rabbit.connect();
                 Channel channel = connection.createChannel()) {
             DevicePair.dead(channel);
-            DevicePair.quorum(channel, Names.LOG);
+            DevicePair.quorum(channel, Names.LOG_STREAM);
             DevicePair.quorum(channel, Names.beforeQueue(service, 1));
-            channel.exchangeDeclare(Names.before(service), "direct", true);
-            channel.queueBind(Names.beforeQueue(service, 1), Names.before(service), Names.directKey(1));
-            channel.exchangeDeclare(Names.after(service), "topic", true);
-            channel.queueBind(Names.LOG, Names.after(service), "#");
+            channel.exchangeDeclare(Names.beforeExchange(service), "direct", true);
+            channel.queueBind(Names.beforeQueue(service, 1), Names.beforeExchange(service), Names.directKey(1));
+            channel.exchangeDeclare(Names.afterExchange(service), "topic", true);
+            channel.queueBind(Names.LOG_STREAM, Names.afterExchange(service), "#");
             if (!next.isEmpty()) {
                 // Nothing comes by it, but it is read.
                 DevicePair.quorum(channel, Names.deviceQueue(Names.deviceOf(next)));
                 DevicePair.quorum(channel, next);
-                channel.queueBind(next, Names.after(service), "#");
+                channel.queueBind(next, Names.afterExchange(service), "#");
             }
         } catch (TimeoutException e) {
             throw new IOException(e);

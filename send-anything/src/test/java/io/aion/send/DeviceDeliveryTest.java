@@ -72,7 +72,7 @@ class DeviceDeliveryTest {
                         new Trail("k0", "flow", List.of("parent"), "sensor", 1, 0, entered, entered + 1, "00-trace"));
         assertThat(trail.sent()).isPositive();
         assertThat(devices.sender.countMessages(DevicePair.RECORDER)).isZero();
-        assertThat(devices.receiver.countMessages(Names.LOG)).isEqualTo(400);
+        assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(400);
     }
 
     @Test
@@ -119,7 +119,7 @@ class DeviceDeliveryTest {
             assertThat(numbers(arrived)).isEqualTo(numbers(0, 600));
             assertThat(recorder.isReading()).isTrue();
         }
-        assertThat(devices.receiver.countMessages(Names.LOG)).isEqualTo(600);
+        assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(600);
     }
 
     /** Room comes back for a few at a time: of several on their way, a later one could find it first. */
@@ -165,10 +165,10 @@ class DeviceDeliveryTest {
             }
             try (Connection connection = devices.receiver.connect();
                     Channel channel = connection.createChannel()) {
-                DevicePair.quorum(channel, Names.ERASURES);
+                DevicePair.quorum(channel, Names.ERASURES_QUEUE);
             }
             ErasuresTest.tell(devices);
-            soon().until(() -> devices.receiver.countMessages(Names.ERASURES) == 1);
+            soon().until(() -> devices.receiver.countMessages(Names.ERASURES_QUEUE) == 1);
             try (KanbanReader recorder = devices.record(arrived)) {
                 soon().until(() -> arrived.size() >= ids.size());
                 assertThat(recorder.isReading()).isTrue();
@@ -217,7 +217,7 @@ class DeviceDeliveryTest {
         try (Connection connection = devices.sender.connect();
                 Channel channel = connection.createChannel()) {
             GetResponse parked = channel.basicGet(Names.DEAD, true);
-            DeadHeaders.Dead dead = DeadHeaders.read(parked.getProps().getHeaders());
+            DeadHeaders.FailureInfo dead = DeadHeaders.read(parked.getProps().getHeaders());
             assertThat(dead.queue()).isEqualTo(DevicePair.MISSPELT);
             assertThat(dead.reason()).contains("'edge-2'", "no microservice 'recoder'", "add it to services.yml there");
             assertThat(parked.getProps().getMessageId()).isEqualTo("k0");

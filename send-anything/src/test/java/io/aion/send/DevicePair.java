@@ -9,7 +9,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.message.DeadHeaders;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -96,13 +96,13 @@ final class DevicePair implements AutoCloseable {
 
     private static void recorder(Channel channel) throws IOException {
         // Not a stream, as the real one: its kanban can be counted.
-        quorum(channel, Names.LOG);
+        quorum(channel, Names.LOG_STREAM);
         quorum(channel, Names.beforeQueue("recorder", 1));
-        channel.exchangeDeclare(Names.before("recorder"), "direct", true);
-        channel.queueBind(Names.beforeQueue("recorder", 1), Names.before("recorder"), Names.directKey(1));
-        channel.exchangeDeclare(Names.after("sensor"), "topic", true);
-        channel.queueBind(Names.LOG, Names.after("sensor"), "#");
-        channel.queueBind(Names.beforeQueue("recorder", 1), Names.after("sensor"), "alert.1");
+        channel.exchangeDeclare(Names.beforeExchange("recorder"), "direct", true);
+        channel.queueBind(Names.beforeQueue("recorder", 1), Names.beforeExchange("recorder"), Names.directKey(1));
+        channel.exchangeDeclare(Names.afterExchange("sensor"), "topic", true);
+        channel.queueBind(Names.LOG_STREAM, Names.afterExchange("sensor"), "#");
+        channel.queueBind(Names.beforeQueue("recorder", 1), Names.afterExchange("sensor"), "alert.1");
     }
 
     /** edge-1 has this cache from now on. */
@@ -205,7 +205,7 @@ final class DevicePair implements AutoCloseable {
         for (int i = from; i < to; i++) {
             Trail trail = new Trail("k" + i, "flow", List.of("parent"), "sensor", 1, 0, 5, 6, "00-trace");
             Kanban kanban = Kanban.of(Map.of("i", i)).withConnectionKey("alert");
-            last = filling.send(Target.queue(queue), kanban, trail);
+            last = filling.send(PublishTarget.forQueue(queue), kanban, trail);
         }
         last.get();
     }
@@ -220,13 +220,13 @@ final class DevicePair implements AutoCloseable {
         CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
         for (String id : ids) {
             Trail trail = new Trail(id, "flow", List.of(), "sensor", 1, 0, 5, 6, "");
-            last = filling.send(Target.queue(queue), kanban, trail);
+            last = filling.send(PublishTarget.forQueue(queue), kanban, trail);
         }
         last.get();
     }
 
     /** The next kanban that edge-1 has given up, and why. */
-    DeadHeaders.Dead dead() throws Exception {
+    DeadHeaders.FailureInfo dead() throws Exception {
         soon().until(() -> sender.countMessages(Names.DEAD) > 0);
         try (Channel channel = sending.createChannel()) {
             return DeadHeaders.read(
@@ -246,7 +246,7 @@ final class DevicePair implements AutoCloseable {
                 ReaderSettings.DEFAULT,
                 delivery -> {
                     arrived.add(delivery);
-                    delivery.handled();
+                    delivery.acknowledge();
                 },
                 CLOCK);
     }

@@ -8,7 +8,7 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.send.incoming.DeviceReceiver;
 import io.aion.testing.OnRabbitMq;
@@ -26,9 +26,9 @@ class ErasuresTest {
         try (KanbanSender sender =
                 KanbanSender.open(new BrokerAddress(devices.sender.amqp()), SenderSettings.DEFAULT, DevicePair.CLOCK)) {
             sender.send(
-                            Target.queue(DevicePair.BY_NAME),
+                            PublishTarget.forQueue(DevicePair.BY_NAME),
                             Kanban.of(Map.of("erasure", "e1")),
-                            Trail.first("k1", Names.ERASURES, 1, 0))
+                            Trail.first("k1", Names.ERASURES_QUEUE, 1, 0))
                     .get(30, TimeUnit.SECONDS);
         }
     }
@@ -38,11 +38,11 @@ class ErasuresTest {
         try (DevicePair devices = new DevicePair();
                 Connection there = devices.receiver.connect();
                 Channel channel = there.createChannel()) {
-            channel.queueDeclare(Names.ERASURES, true, false, false, Map.of("x-queue-type", "quorum"));
+            channel.queueDeclare(Names.ERASURES_QUEUE, true, false, false, Map.of("x-queue-type", "quorum"));
             tell(devices);
             devices.send();
             try (DeviceReceiver receiver = devices.receive()) {
-                DevicePair.soon().until(() -> devices.receiver.countMessages(Names.ERASURES) == 1);
+                DevicePair.soon().until(() -> devices.receiver.countMessages(Names.ERASURES_QUEUE) == 1);
                 assertThat(receiver.fault()).isEmpty();
             }
         }

@@ -80,6 +80,6 @@ class OrderlyStopTest {
         try (DeviceReceiver _ = devices.receive()) {
             send(devices, 10, 11);
         }
-        assertThat(devices.receiver.countMessages(Names.LOG)).isEqualTo(11);
+        assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(11);
     }
 }

@@ -73,7 +73,7 @@ class OriginalDevicesTest {
                     .containsExactly("deep", "another deep", "one", "another one");
             // Of the broken ones nothing is left; the sender that breaks off may be noticed last.
             soon().until(() -> files(devices.there).size() == 4 + 5);
-            assertThat(devices.receiver.countMessages(Names.LOG)).isEqualTo(3);
+            assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(3);
             assertThat(recorder.isReading()).isTrue();
         }
     }

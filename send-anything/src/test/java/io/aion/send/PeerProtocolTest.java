@@ -171,9 +171,9 @@ class PeerProtocolTest {
                 Connection connection = devices.receiver.connect();
                 Channel channel = connection.createChannel();
                 DeviceReceiver receiver = devices.receive()) {
-            channel.exchangeDeclare(Names.before("sensor"), "direct", true);
+            channel.exchangeDeclare(Names.beforeExchange("sensor"), "direct", true);
             DevicePair.quorum(channel, Names.beforeQueue("sensor", 1));
-            channel.queueBind(Names.beforeQueue("sensor", 1), Names.before("sensor"), Names.directKey(1));
+            channel.queueBind(Names.beforeQueue("sensor", 1), Names.beforeExchange("sensor"), Names.directKey(1));
             devices.receiver.policy(
                     "full",
                     "^" + Pattern.quote(Names.beforeQueue("recorder", 1)) + "$",

@@ -11,7 +11,7 @@ import io.aion.kanban.TraceContext;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -64,7 +64,7 @@ class ThreeDevicesTest {
                 Kanban kanban = Kanban.empty()
                         .withFiles(own.toString(), List.of(files.get(i).toString()));
                 Trail trail = new Trail("k" + i, "flow" + i, List.of(), "sensor", 1, 0, 0, 0, traceparent);
-                sensor.send(Target.queue(Names.deviceQueue("edge-2", "relay", 1)), kanban, trail)
+                sensor.send(PublishTarget.forQueue(Names.deviceQueue("edge-2", "relay", 1)), kanban, trail)
                         .get();
             }
         }
@@ -126,7 +126,7 @@ class ThreeDevicesTest {
             } finally {
                 killed.destroyForcibly();
             }
-            assertThat(edge3.rabbit.countMessages(Names.LOG)).isEqualTo(files.size());
+            assertThat(edge3.rabbit.countMessages(Names.LOG_STREAM)).isEqualTo(files.size());
             for (int i = 0; i < files.size(); i++) {
                 Trail trail = arrived.get(i).trail();
                 assertThat(trail.parents()).containsExactly("k" + i);

@@ -70,7 +70,7 @@ final class LeaderLifecycle implements SmartLifecycle {
         running = false;
         instances.close();
         if (stopInstances && leadership.acts()) {
-            Threads.untilInterrupted(runtime::stopAll);
+            Threads.runUntilInterrupted(runtime::stopAll);
         }
         namedQueues.stop();
         topology.stop();

@@ -234,7 +234,7 @@ class ServiceBrokerTest {
                         "",
                         "before.report.001",
                         new AMQP.BasicProperties.Builder()
-                                .contentType(KanbanCodec.JSON)
+                                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                                 .build(),
                         KanbanCodec.toJson(Kanban.of(Map.of("load", 7))));
             }
@@ -255,7 +255,7 @@ class ServiceBrokerTest {
                         "",
                         new AMQP.BasicProperties.Builder()
                                 .messageId(id)
-                                .contentType(KanbanCodec.JSON)
+                                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                                 .headers(Map.of(DeadHeaders.REASON, "broken", DeadHeaders.QUEUE, "somewhere"))
                                 .build(),
                         KanbanCodec.toJson(Kanban.of(Map.of("load", 7))));

@@ -6,7 +6,7 @@ import io.aion.cache.Payload;
 import io.aion.cache.PayloadGone;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
@@ -102,14 +102,14 @@ public record Handling(
 
         /** Calls the handler once. */
         public Handling by(Handler handler) {
-            return by(handler, new StoredState(null), KanbanId.first(Clock.systemUTC()), "");
+            return by(handler, new StoredState(null), KanbanId.newFlowId(Clock.systemUTC()), "");
         }
 
         Handling by(Handler handler, StoredState stored, String id, String timer) {
             Tried work = new Tried(this, stored, id, timer);
             try {
                 handler.handle(work);
-                stored.commit(work.changes.record(!timer.isEmpty()));
+                stored.commit(work.changes.toRecord(!timer.isEmpty()));
                 return new Handling(work.outputs, work.attached, work.progress, null, null);
             } catch (GiveUp | PayloadGone e) {
                 return failed(work, e.getMessage(), null);
@@ -239,12 +239,12 @@ public record Handling(
                 throw new IllegalStateException(
                         "finish(...) came after the handler had returned; wait for what calls it");
             }
-            Kanban sent = checks.checked(output);
+            Kanban sent = checks.validate(output);
             try {
                 Attachment attachment = attach(sent, with);
-                checks.checked(attachment.kanban());
+                checks.validate(attachment.kanban());
                 attached.add(attachment.payloads());
-            } catch (BadKanban e) {
+            } catch (InvalidKanbanException e) {
                 throw new KanbanRefused(e.reason());
             }
             outputs.add(sent);

@@ -53,7 +53,7 @@ public final class Simulation {
     /** Calls the timers that are due, then the handler for this kanban. Returns all their outputs. */
     public List<Kanban> hand(Kanban kanban) {
         List<Kanban> outputs = advance(Duration.ZERO);
-        outputs.addAll(step(kanban, KanbanId.first(Clock.fixed(now, ZoneOffset.UTC)), ""));
+        outputs.addAll(step(kanban, KanbanId.newFlowId(Clock.fixed(now, ZoneOffset.UTC)), ""));
         return outputs;
     }
 
@@ -61,8 +61,8 @@ public final class Simulation {
     public List<Kanban> advance(Duration by) {
         now = now.plus(by);
         List<Kanban> outputs = new ArrayList<>();
-        StoredState.Timer timer;
-        while ((timer = stored.due(now.toEpochMilli()).orElse(null)) != null) {
+        StoredState.StoredTimer timer;
+        while ((timer = stored.nextDueTimer(now.toEpochMilli()).orElse(null)) != null) {
             outputs.addAll(step(Kanban.empty(), timer.id(), timer.name()));
         }
         return outputs;

@@ -12,19 +12,19 @@ public final class AckBatch {
 
     private static final ThreadLocal<@Nullable AckBatch> CURRENT = new ThreadLocal<>();
 
-    private final Set<Runnable> deferred = new LinkedHashSet<>();
+    private final Set<Runnable> deferredTasks = new LinkedHashSet<>();
 
     private AckBatch() {}
 
     /** Runs the action as one batch on this thread, and then runs the tasks that the action has deferred. */
-    public static void run(Runnable steps) {
+    public static void run(Runnable action) {
         AckBatch batch = new AckBatch();
         CURRENT.set(batch);
         try {
-            steps.run();
+            action.run();
         } finally {
             CURRENT.remove();
-            batch.deferred.forEach(Runnable::run);
+            batch.deferredTasks.forEach(Runnable::run);
         }
     }
 
@@ -32,12 +32,12 @@ public final class AckBatch {
      * Runs the task once at the end of this thread's batch, however often it is added. Outside a batch, runs it
      * immediately.
      */
-    public static void atEnd(Runnable task) {
+    public static void runAtEnd(Runnable task) {
         AckBatch batch = CURRENT.get();
         if (batch == null) {
             task.run();
         } else {
-            batch.deferred.add(task);
+            batch.deferredTasks.add(task);
         }
     }
 }

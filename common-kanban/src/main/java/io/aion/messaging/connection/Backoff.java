@@ -5,33 +5,33 @@ import java.time.Duration;
 /** Computes exponentially growing pauses, up to a maximum. Not thread-safe. */
 public final class Backoff {
 
-    private final Duration first;
-    private final Duration max;
+    private final Duration firstPause;
+    private final Duration maxPause;
     private final int factor;
-    private Duration next;
+    private Duration nextPause;
 
     /**
      * Creates a backoff.
      *
      * @param factor the multiplier from one pause to the next
      */
-    public Backoff(Duration first, Duration max, int factor) {
-        this.first = first;
-        this.max = max;
+    public Backoff(Duration firstPause, Duration maxPause, int factor) {
+        this.firstPause = firstPause;
+        this.maxPause = maxPause;
         this.factor = factor;
-        next = first;
+        nextPause = firstPause;
     }
 
     /** Returns the current pause, and advances to the next. */
     public Duration next() {
-        Duration current = next;
+        Duration current = nextPause;
         Duration grown = current.multipliedBy(factor);
-        next = grown.compareTo(max) > 0 ? max : grown;
+        nextPause = grown.compareTo(maxPause) > 0 ? maxPause : grown;
         return current;
     }
 
     /** Starts over with the first pause. */
     public void reset() {
-        next = first;
+        nextPause = firstPause;
     }
 }

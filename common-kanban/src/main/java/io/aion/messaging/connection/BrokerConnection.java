@@ -37,41 +37,41 @@ import org.slf4j.LoggerFactory;
 public final class BrokerConnection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerConnection.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
     /** RabbitMQ restarts in 3 to 6 s, so a longer backoff would noticeably extend the outage. */
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
     /**
      * How long to wait for RabbitMQ to confirm that the connection is closed. Nothing depends on that reply, and a hung
      * RabbitMQ never sends it.
      */
-    private static final int CLOSE_MILLIS = 1_000;
+    private static final int CLOSE_TIMEOUT_MILLIS = 1_000;
     /** How long to wait for a channel to close. RabbitMQ has received the channel's acknowledgements by then. */
-    private static final Duration CHANNEL_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CHANNEL_CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final int IDLE_SECONDS = 60;
+    private static final int THREAD_KEEP_ALIVE_SECONDS = 60;
 
     /** Called when RabbitMQ blocks publishers because it is short of memory or disk, and when it unblocks them. */
     public interface AlarmListener {
-        void blocked(boolean blocked);
+        void onBlockedChanged(boolean blocked);
     }
 
     private final BrokerAddress address;
     private final String name;
     private final ConnectionFactory factory;
-    private final ExecutorService deliveries;
+    private final ExecutorService deliveryExecutor;
     private final Spool spool = new Spool();
     private final List<AlarmListener> alarmListeners = new CopyOnWriteArrayList<>();
-    private final CurrentConnection current = new CurrentConnection();
+    private final CurrentConnection currentConnection = new CurrentConnection();
     /** The last logged reason why there is no connection; empty while there is one. Only the connecting thread uses it. */
     private String loggedReason = "";
 
-    private BrokerConnection(BrokerAddress address, String name, ExecutorService deliveries) {
+    private BrokerConnection(BrokerAddress address, String name, ExecutorService deliveryExecutor) {
         this.address = address;
         this.name = name;
         factory = address.factory();
-        factory.setThreadFactory(Threads.daemons("rabbitmq-" + name + "-"));
-        this.deliveries = deliveries;
+        factory.setThreadFactory(Threads.daemonFactory("rabbitmq-" + name + "-"));
+        this.deliveryExecutor = deliveryExecutor;
         // Bypass the library's work queue, which would hold a busy consumer's whole prefetch on the heap.
         factory.setSharedExecutor(new DirectExecutor());
     }
@@ -89,10 +89,10 @@ public final class BrokerConnection implements AutoCloseable {
                 new ThreadPoolExecutor(
                         0,
                         Integer.MAX_VALUE,
-                        IDLE_SECONDS,
+                        THREAD_KEEP_ALIVE_SECONDS,
                         TimeUnit.SECONDS,
                         new SynchronousQueue<>(),
-                        Threads.daemons("kanban-" + name + "-"),
+                        Threads.daemonFactory("kanban-" + name + "-"),
                         // The pool rejects tasks only after close(). A connection that opens late may still notify its
                         // consumers then.
                         new ThreadPoolExecutor.DiscardPolicy()));
@@ -107,26 +107,26 @@ public final class BrokerConnection implements AutoCloseable {
     }
 
     /** Returns a connection that never connects. */
-    public static BrokerConnection closed(BrokerAddress address, String name) {
+    public static BrokerConnection neverConnecting(BrokerAddress address, String name) {
         BrokerConnection connection = new BrokerConnection(address, name, new DirectExecutor());
         connection.close();
         return connection;
     }
 
-    private static BrokerConnection open(BrokerAddress address, String name, ExecutorService deliveries) {
-        BrokerConnection connection = new BrokerConnection(address, name, deliveries);
+    private static BrokerConnection open(BrokerAddress address, String name, ExecutorService deliveryExecutor) {
+        BrokerConnection connection = new BrokerConnection(address, name, deliveryExecutor);
         Threads.start("connect-" + name, connection::reconnectUntilClosed);
         return connection;
     }
 
     /** Returns why nothing can be sent (no connection, or a resource alarm), or an empty string. */
-    public String fault() {
-        return current.fault();
+    public String failureReason() {
+        return currentConnection.failureReason();
     }
 
     /** Returns whether the connection is currently open. */
     public boolean isOpen() {
-        return current.isOpen();
+        return currentConnection.isOpen();
     }
 
     /** Returns the storage for the message bodies that this connection's readers have not yet acknowledged. */
@@ -136,7 +136,7 @@ public final class BrokerConnection implements AutoCloseable {
 
     /** Returns an executor that runs one channel's deliveries in order. Its tasks must not throw. */
     public Executor newConsumerExecutor() {
-        return new SerialExecutor(deliveries);
+        return new SerialExecutor(deliveryExecutor);
     }
 
     /** Returns RabbitMQ's address. */
@@ -152,39 +152,39 @@ public final class BrokerConnection implements AutoCloseable {
     /** Closes the connection and its channels. Close senders and readers first, so that they can finish. */
     @Override
     public void close() {
-        Connection connection = current.close();
+        Connection connection = currentConnection.close();
         if (connection != null) {
-            connection.abort(CLOSE_MILLIS);
+            connection.abort(CLOSE_TIMEOUT_MILLIS);
         }
-        deliveries.shutdown();
+        deliveryExecutor.shutdown();
     }
 
     /** Waits indefinitely for the connection. Returns null if this object is closed. */
     @Nullable
-    Connection await() throws InterruptedException {
-        return current.await();
+    Connection awaitConnection() throws InterruptedException {
+        return currentConnection.await();
     }
 
     /** Adds a listener for resource alarms. */
-    public void attach(AlarmListener listener) {
+    public void addAlarmListener(AlarmListener listener) {
         alarmListeners.add(listener);
     }
 
     /** Removes a listener for resource alarms. */
-    public void detach(AlarmListener listener) {
+    public void removeAlarmListener(AlarmListener listener) {
         alarmListeners.remove(listener);
     }
 
     private void reconnectUntilClosed() {
-        Backoff backoff = new Backoff(FIRST_PAUSE, MAX_PAUSE, 2);
+        Backoff backoff = new Backoff(INITIAL_BACKOFF, MAX_BACKOFF, 2);
         try {
-            while (!current.isClosed()) {
+            while (!currentConnection.isClosed()) {
                 try {
-                    connect(backoff);
+                    connectAndAwaitLoss(backoff);
                 } catch (Error ignored) {
                     // The heap is too full even to log. This thread must survive, or there would be no reconnect.
                 }
-                current.pause(backoff.next());
+                currentConnection.sleepUnlessClosed(backoff.next());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -192,7 +192,7 @@ public final class BrokerConnection implements AutoCloseable {
     }
 
     /** Makes one attempt to connect. If it succeeds, blocks until the connection is lost. */
-    private void connect(Backoff backoff) throws InterruptedException {
+    private void connectAndAwaitLoss(Backoff backoff) throws InterruptedException {
         try {
             Connection connection = factory.newConnection(name);
             onConnected(connection);
@@ -201,21 +201,21 @@ public final class BrokerConnection implements AutoCloseable {
             }
             loggedReason = "";
             backoff.reset();
-            current.awaitLost(connection);
+            currentConnection.awaitLost(connection);
         } catch (IOException | TimeoutException | RuntimeException | Error e) {
             String reason = describe(e);
             if (!reason.equals(loggedReason)) {
                 LOG.warn("can't connect to RabbitMQ at {}: {}; trying again until it is there", address, reason);
                 loggedReason = reason;
             }
-            current.fault(reason);
+            currentConnection.failureReason(reason);
         }
     }
 
     private void onConnected(Connection connection) {
-        connection.addBlockedListener(this::blocked, this::unblocked);
-        if (!current.set(connection)) {
-            connection.abort(CLOSE_MILLIS);
+        connection.addBlockedListener(this::onBlocked, this::onUnblocked);
+        if (!currentConnection.trySet(connection)) {
+            connection.abort(CLOSE_TIMEOUT_MILLIS);
             return;
         }
         // Add this listener last. If the connection is already lost, the listener runs immediately, and it ignores a
@@ -225,8 +225,8 @@ public final class BrokerConnection implements AutoCloseable {
 
     private void onLost(Connection connection, ShutdownSignalException cause) {
         String reason = describe(cause);
-        if (current.markLost(connection, reason)) {
-            alarmListeners.forEach(listener -> listener.blocked(false));
+        if (currentConnection.markLost(connection, reason)) {
+            alarmListeners.forEach(listener -> listener.onBlockedChanged(false));
             LOG.warn("lost the connection to RabbitMQ at {}: {}", address, reason);
         }
     }
@@ -245,7 +245,7 @@ public final class BrokerConnection implements AutoCloseable {
             return "RabbitMQ did not answer in time";
         } else if ((failure instanceof IOException ? failure.getCause() : failure)
                 instanceof ShutdownSignalException cause) {
-            return CloseReasons.reason(cause);
+            return CloseReasons.describe(cause);
         }
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }
@@ -259,10 +259,10 @@ public final class BrokerConnection implements AutoCloseable {
      * Closes a channel, and waits at most 2 s instead of the RabbitMQ client's 10 s. On timeout, assumes that RabbitMQ
      * hangs and aborts the whole connection, so that its other channels need not wait too.
      */
-    public static void end(Channel channel) {
+    public static void closeChannel(Channel channel) {
         try {
-            CompletableFuture.runAsync(() -> abort(channel), task -> Threads.start("close-channel", task))
-                    .get(CHANNEL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            CompletableFuture.runAsync(() -> abortChannel(channel), task -> Threads.start("close-channel", task))
+                    .get(CHANNEL_CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // Abort with a timeout of 1 ms, that is, without waiting for RabbitMQ.
             channel.getConnection().abort(1);
@@ -276,7 +276,7 @@ public final class BrokerConnection implements AutoCloseable {
      * free the channel number while RabbitMQ is still closing the channel. Reusing that number then kills the
      * connection ("second 'channel.open' seen").
      */
-    public static void abort(@Nullable Channel channel) {
+    public static void abortChannel(@Nullable Channel channel) {
         if (channel != null) {
             try {
                 synchronized (channel) {
@@ -290,15 +290,15 @@ public final class BrokerConnection implements AutoCloseable {
         }
     }
 
-    private void blocked(String reason) {
+    private void onBlocked(String reason) {
         LOG.warn("RabbitMQ at {} takes nothing more for now ({}); senders wait", address, reason);
-        current.setAlarm("RabbitMQ takes nothing from anybody: " + reason);
-        alarmListeners.forEach(listener -> listener.blocked(true));
+        currentConnection.setAlarm("RabbitMQ takes nothing from anybody: " + reason);
+        alarmListeners.forEach(listener -> listener.onBlockedChanged(true));
     }
 
-    private void unblocked() {
+    private void onUnblocked() {
         LOG.info("RabbitMQ at {} takes kanban again", address);
-        current.setAlarm("");
-        alarmListeners.forEach(listener -> listener.blocked(false));
+        currentConnection.setAlarm("");
+        alarmListeners.forEach(listener -> listener.onBlockedChanged(false));
     }
 }

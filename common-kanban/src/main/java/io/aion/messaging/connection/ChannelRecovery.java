@@ -16,57 +16,57 @@ public final class ChannelRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelRecovery.class);
 
     /** The sender or reader that uses the channels. */
-    public interface User {
+    public interface ChannelUser {
         /**
          * Uses a new channel, and returns when it is lost. Runs on the recovery thread.
          *
          * @param epoch increases with each channel, so that late responses from earlier channels can be ignored
          * @return whether the channel worked, which resets the backoff
          */
-        boolean use(Channel channel, long epoch) throws IOException, InterruptedException;
+        boolean useChannel(Channel channel, long epoch) throws IOException, InterruptedException;
 
         /** Called with the reason when a channel cannot be opened or used. */
-        void unusable(String reason);
+        void onChannelFailure(String reason);
     }
 
     private final BrokerConnection connection;
-    private final User user;
+    private final ChannelUser user;
     private final Backoff backoff;
-    private final CountDownLatch stop = new CountDownLatch(1);
+    private final CountDownLatch stopSignal = new CountDownLatch(1);
 
-    private ChannelRecovery(BrokerConnection connection, User user, Backoff backoff) {
+    private ChannelRecovery(BrokerConnection connection, ChannelUser user, Backoff backoff) {
         this.connection = connection;
         this.user = user;
         this.backoff = backoff;
     }
 
     /** Starts the recovery on a new thread, and returns immediately. */
-    public static ChannelRecovery start(String name, BrokerConnection connection, Backoff backoff, User user) {
+    public static ChannelRecovery start(String threadName, BrokerConnection connection, Backoff backoff, ChannelUser user) {
         ChannelRecovery recovery = new ChannelRecovery(connection, user, backoff);
-        Threads.start(name, recovery::reopenUntilStopped);
+        Threads.start(threadName, recovery::reopenUntilStopped);
         return recovery;
     }
 
-    /** Stops opening channels. The {@link User} must close the current channel. */
+    /** Stops opening channels. The {@link ChannelUser} must close the current channel. */
     public void stop() {
-        stop.countDown();
+        stopSignal.countDown();
     }
 
     private void reopenUntilStopped() {
         long epoch = 0;
         try {
-            for (Connection current = connection.await();
+            for (Connection current = connection.awaitConnection();
                     current != null && !isStopped();
-                    current = connection.await()) {
+                    current = connection.awaitConnection()) {
                 try {
-                    String fault = use(current, ++epoch);
-                    if (!fault.isEmpty()) {
-                        user.unusable(fault);
+                    String failure = openAndUseChannel(current, ++epoch);
+                    if (!failure.isEmpty()) {
+                        user.onChannelFailure(failure);
                     }
                 } catch (Error ignored) {
                     // The heap is too full even to log. This thread must survive, or no channel would be reopened.
                 }
-                if (stop.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
+                if (stopSignal.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
                     return;
                 }
             }
@@ -76,17 +76,17 @@ public final class ChannelRecovery {
     }
 
     /**
-     * Opens a channel and passes it to the {@link User} until the channel is lost. Returns the failure to report, or an
+     * Opens a channel and passes it to the {@link ChannelUser} until the channel is lost. Returns the failure to report, or an
      * empty string.
      */
-    private String use(Connection current, long epoch) throws InterruptedException {
+    private String openAndUseChannel(Connection current, long epoch) throws InterruptedException {
         Channel channel = null;
         try {
             channel = current.createChannel();
             if (channel == null) {
                 return "RabbitMQ allows no more channels on this connection; raise its channel_max";
             }
-            if (user.use(channel, epoch)) {
+            if (user.useChannel(channel, epoch)) {
                 backoff.reset();
             }
             return "";
@@ -95,12 +95,12 @@ public final class ChannelRecovery {
             LOG.debug("no channel: {}", BrokerConnection.describe(e));
             return "";
         } catch (IOException | RuntimeException | Error e) {
-            BrokerConnection.abort(channel);
+            BrokerConnection.abortChannel(channel);
             return BrokerConnection.describe(e);
         }
     }
 
     private boolean isStopped() {
-        return stop.getCount() == 0;
+        return stopSignal.getCount() == 0;
     }
 }

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 /** Interprets the reason that RabbitMQ gave for closing a channel or connection. */
 public final class CloseReasons {
 
-    private static final Pattern EXCHANGE = Pattern.compile("exchange '([^']*)'");
+    private static final Pattern EXCHANGE_NAME_PATTERN = Pattern.compile("exchange '([^']*)'");
 
     private CloseReasons() {}
 
     /** Returns RabbitMQ's reply text, or else the cause's message. */
-    public static String reason(ShutdownSignalException cause) {
+    public static String describe(ShutdownSignalException cause) {
         Method method = cause.getReason();
         if (method instanceof AMQP.Channel.Close close) {
             return close.getReplyText();
@@ -35,19 +35,19 @@ public final class CloseReasons {
     }
 
     /** Returns whether RabbitMQ closed the channel to reject a message, such as one above {@code max_message_size}. */
-    public static boolean isOverMessage(ShutdownSignalException cause) {
+    public static boolean isMessageRejected(ShutdownSignalException cause) {
         return cause.getReason() instanceof AMQP.Channel.Close close
                 && close.getReplyCode() == AMQP.PRECONDITION_FAILED;
     }
 
     /** Formats the error for a rejected message, with advice. */
-    public static String refusal(String reason) {
+    public static String describeRejection(String reason) {
         return "RabbitMQ does not take it (" + reason + ")"
-                + (isAboutSize(reason) ? "; put the data in a file and name it in fileList" : "");
+                + (isMessageTooLarge(reason) ? "; put the data in a file and name it in fileList" : "");
     }
 
     /** Returns whether the reason is the message's size. */
-    public static boolean isAboutSize(String reason) {
+    public static boolean isMessageTooLarge(String reason) {
         return reason.contains("message size");
     }
 
@@ -55,7 +55,7 @@ public final class CloseReasons {
     public static String refusedExchange(ShutdownSignalException cause) {
         if (cause.getReason() instanceof AMQP.Channel.Close close
                 && (close.getReplyCode() == AMQP.NOT_FOUND || close.getReplyCode() == AMQP.ACCESS_REFUSED)) {
-            Matcher matcher = EXCHANGE.matcher(close.getReplyText());
+            Matcher matcher = EXCHANGE_NAME_PATTERN.matcher(close.getReplyText());
             return matcher.find() ? matcher.group(1) : "";
         }
         return "";

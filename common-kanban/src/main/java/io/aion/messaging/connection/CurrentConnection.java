@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 final class CurrentConnection {
 
     private @Nullable Connection current;
-    private String fault = "not connected yet";
+    private String disconnectReason = "not connected yet";
     /** The description of RabbitMQ's resource alarm (low memory or disk); empty if there is no alarm. */
-    private String alarm = "";
+    private String alarmReason = "";
 
     private boolean closed;
 
@@ -24,12 +24,12 @@ final class CurrentConnection {
     }
 
     /** Returns why nothing can be sent, or an empty string. */
-    synchronized String fault() {
-        return current == null ? fault : alarm;
+    synchronized String failureReason() {
+        return current == null ? disconnectReason : alarmReason;
     }
 
     /** Sets the current connection. Returns false if this holder is closed. */
-    synchronized boolean set(Connection connection) {
+    synchronized boolean trySet(Connection connection) {
         if (closed) {
             return false;
         }
@@ -44,19 +44,19 @@ final class CurrentConnection {
             return false;
         }
         current = null;
-        alarm = "";
-        fault = reason;
+        alarmReason = "";
+        disconnectReason = reason;
         notifyAll();
         return true;
     }
 
     /** Records why the last attempt to connect has failed. */
-    synchronized void fault(String reason) {
-        fault = reason;
+    synchronized void failureReason(String reason) {
+        disconnectReason = reason;
     }
 
     synchronized void setAlarm(String reason) {
-        alarm = reason;
+        alarmReason = reason;
     }
 
     /** Closes this holder permanently. Returns any connection that the caller must close. */
@@ -84,7 +84,7 @@ final class CurrentConnection {
     }
 
     /** Waits for the given time, or until this holder is closed. */
-    synchronized void pause(Duration pause) throws InterruptedException {
+    synchronized void sleepUnlessClosed(Duration pause) throws InterruptedException {
         Monitors.await(this, pause, () -> closed);
     }
 }

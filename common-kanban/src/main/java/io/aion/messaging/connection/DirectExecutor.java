@@ -10,8 +10,8 @@ public final class DirectExecutor extends AbstractExecutorService {
     private volatile boolean closed;
 
     @Override
-    public void execute(Runnable work) {
-        work.run();
+    public void execute(Runnable task) {
+        task.run();
     }
 
     @Override

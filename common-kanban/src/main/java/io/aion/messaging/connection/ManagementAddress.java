@@ -12,26 +12,26 @@ import java.util.Base64;
  */
 public record ManagementAddress(URI url) {
 
-    private static final int PORT = 15_672;
-    private static final int TLS_PORT = 15_671;
+    private static final int DEFAULT_PORT = 15_672;
+    private static final int DEFAULT_TLS_PORT = 15_671;
 
     /** Returns the base URL without credentials: {@code http://host:port/api}. */
-    public URI api() {
-        int defaultPort = "https".equals(url.getScheme()) ? TLS_PORT : PORT;
+    public URI apiUrl() {
+        int defaultPort = "https".equals(url.getScheme()) ? DEFAULT_TLS_PORT : DEFAULT_PORT;
         int port = url.getPort() < 0 ? defaultPort : url.getPort();
         return URI.create(url.getScheme() + "://" + url.getHost() + ":" + port + "/api");
     }
 
     /** Returns the value of the {@code Authorization} header. */
     public String authorization() {
-        String user = url.getRawUserInfo() == null ? "guest:guest" : url.getRawUserInfo();
-        byte[] decoded = UriText.decode(user).getBytes(StandardCharsets.UTF_8);
+        String credentials = url.getRawUserInfo() == null ? "guest:guest" : url.getRawUserInfo();
+        byte[] decoded = UriText.decode(credentials).getBytes(StandardCharsets.UTF_8);
         return "Basic " + Base64.getEncoder().encodeToString(decoded);
     }
 
     /** Returns the address without credentials. */
     @Override
     public String toString() {
-        return api().toString();
+        return apiUrl().toString();
     }
 }

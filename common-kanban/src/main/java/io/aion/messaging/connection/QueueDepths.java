@@ -15,30 +15,30 @@ import org.jspecify.annotations.Nullable;
  * also for a quorum queue that has no leader or does not respond within 250 ms. {@link #read} therefore trusts that
  * result only if it came quickly, on a connection that is not new.
  *
- * <p>Code that stops, moves or deletes something because a queue is empty needs a second check, such as {@link #left}.
+ * <p>Code that stops, moves or deletes something because a queue is empty needs a second check, such as {@link #readWhileConsuming}.
  * Not thread-safe.
  */
 public final class QueueDepths {
 
     /** Stays below the 250 ms after which RabbitMQ reports an unresponsive queue as empty. */
-    private static final long SLOW_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long SLOW_REPLY_NANOS = Duration.ofMillis(200).toNanos();
     /**
      * How long a connection counts as new. After a RabbitMQ restart, queues looked empty for up to 0.4 s, and devices
      * may be slower.
      */
     private static final long NEW_CONNECTION_NANOS = Duration.ofSeconds(2).toNanos();
 
-    private final LongSupplier nanos;
+    private final LongSupplier nanoClock;
     private @Nullable Connection connection;
-    private long connectedAt;
+    private long connectedAtNanos;
 
     /** Creates a reader that treats its first connection as new. */
     public QueueDepths() {
         this(System::nanoTime);
     }
 
-    QueueDepths(LongSupplier nanos) {
-        this.nanos = nanos;
+    QueueDepths(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
     }
 
     /**
@@ -63,10 +63,10 @@ public final class QueueDepths {
     public Optional<Depth> read(Channel channel, String queue) throws IOException {
         if (channel.getConnection() != connection) {
             connection = channel.getConnection();
-            connectedAt = nanos.getAsLong();
+            connectedAtNanos = nanoClock.getAsLong();
         }
-        boolean isNew = nanos.getAsLong() - connectedAt < NEW_CONNECTION_NANOS;
-        return ask(channel, queue).filter(depth -> !isNew || !depth.isZero());
+        boolean isNewConnection = nanoClock.getAsLong() - connectedAtNanos < NEW_CONNECTION_NANOS;
+        return readBeforeConsuming(channel, queue).filter(depth -> !isNewConnection || !depth.isZero());
     }
 
     /**
@@ -75,12 +75,12 @@ public final class QueueDepths {
      *
      * @throws IOException as for {@link #read}
      */
-    public static Optional<Depth> ask(Channel channel, String queue) throws IOException {
+    public static Optional<Depth> readBeforeConsuming(Channel channel, String queue) throws IOException {
         long start = System.nanoTime();
-        AMQP.Queue.DeclareOk answer = channel.queueDeclarePassive(queue);
-        boolean slow = System.nanoTime() - start >= SLOW_NANOS;
-        return Optional.of(new Depth(answer.getMessageCount(), answer.getConsumerCount()))
-                .filter(depth -> !slow || !depth.isZero());
+        AMQP.Queue.DeclareOk reply = channel.queueDeclarePassive(queue);
+        boolean isSlow = System.nanoTime() - start >= SLOW_REPLY_NANOS;
+        return Optional.of(new Depth(reply.getMessageCount(), reply.getConsumerCount()))
+                .filter(depth -> !isSlow || !depth.isZero());
     }
 
     /**
@@ -89,8 +89,8 @@ public final class QueueDepths {
      *
      * @throws IOException as for {@link #read}
      */
-    public static OptionalInt left(Channel channel, String queue) throws IOException {
-        AMQP.Queue.DeclareOk answer = channel.queueDeclarePassive(queue);
-        return answer.getConsumerCount() == 0 ? OptionalInt.empty() : OptionalInt.of(answer.getMessageCount());
+    public static OptionalInt readWhileConsuming(Channel channel, String queue) throws IOException {
+        AMQP.Queue.DeclareOk reply = channel.queueDeclarePassive(queue);
+        return reply.getConsumerCount() == 0 ? OptionalInt.empty() : OptionalInt.of(reply.getMessageCount());
     }
 }

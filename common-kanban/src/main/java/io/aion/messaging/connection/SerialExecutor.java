@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs its tasks in order, one at a time, on the threads of another executor. A task must not throw. */
 final class SerialExecutor implements Executor {
-    private final Executor threads;
+    private final Executor delegate;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private boolean running;
 
-    SerialExecutor(Executor threads) {
-        this.threads = threads;
+    SerialExecutor(Executor delegate) {
+        this.delegate = delegate;
     }
 
     @Override
@@ -24,16 +24,16 @@ final class SerialExecutor implements Executor {
             }
             running = true;
         }
-        threads.execute(this::runAll);
+        delegate.execute(this::runAll);
     }
 
     private void runAll() {
-        for (Runnable task = next(); task != null; task = next()) {
+        for (Runnable task = pollNextTask(); task != null; task = pollNextTask()) {
             task.run();
         }
     }
 
-    private synchronized @Nullable Runnable next() {
+    private synchronized @Nullable Runnable pollNextTask() {
         running = !tasks.isEmpty();
         return tasks.poll();
     }

@@ -22,38 +22,38 @@ public final class Spool {
     private static final Logger LOG = LoggerFactory.getLogger(Spool.class);
 
     /** A body up to this size always stays on the heap, where it takes less space than its properties. */
-    private static final int SMALL = 1 << 10;
+    private static final int SMALL_BODY_BYTES = 1 << 10;
 
     /**
      * The size at which a new file is started. A file's disk space is freed only when all its bodies are released. With
      * a single file, a lasting backlog would make that file grow forever.
      */
-    private static final long FILE_BYTES = 8 << 20;
+    private static final long ROLLOVER_BYTES = 8 << 20;
 
-    private final long heapLimit;
+    private final long heapLimitBytes;
     private final Path folder;
     /**
      * Lets one thread at a time decode a body from a file. It is fair, so that one queue's backlog does not keep
      * another queue waiting.
      */
-    private final Lock decoding = new ReentrantLock(true);
+    private final Lock decodeLock = new ReentrantLock(true);
 
     private long heapBytes;
-    private @Nullable SpoolFile newest;
-    private boolean warned;
+    private @Nullable SpoolFile currentFile;
+    private boolean hasWarned;
 
     /** Creates a spool that uses 1/48 of the heap (2 MiB in AION's services) and the JVM's temporary folder. */
     public Spool() {
         this(Runtime.getRuntime().maxMemory() / 48, Path.of(System.getProperty("java.io.tmpdir")));
     }
 
-    Spool(long heapLimit, Path folder) {
-        this.heapLimit = heapLimit;
+    Spool(long heapLimitBytes, Path folder) {
+        this.heapLimitBytes = heapLimitBytes;
         this.folder = folder;
     }
 
     /** A stored body. Only the first call of {@link #release} or {@link #abandon} has an effect. */
-    public interface Body {
+    public interface SpooledBody {
         /**
          * Returns the bytes, which the caller must not modify.
          *
@@ -83,7 +83,7 @@ public final class Spool {
         default void abandon() {}
 
         /** Returns the bytes and releases the body. */
-        default byte[] take() {
+        default byte[] readAndRelease() {
             byte[] bytes = bytes();
             release();
             return bytes;
@@ -91,32 +91,32 @@ public final class Spool {
     }
 
     /** Stores a body. It stays on the heap if no file can be written. */
-    public synchronized Body keep(byte[] bytes) {
-        if (bytes.length <= SMALL) {
+    public synchronized SpooledBody store(byte[] bytes) {
+        if (bytes.length <= SMALL_BODY_BYTES) {
             return () -> bytes;
         }
         // A single body may exceed the limit, so that a large kanban without a backlog needs no file.
-        if (heapBytes > 0 && heapBytes + bytes.length > heapLimit) {
+        if (heapBytes > 0 && heapBytes + bytes.length > heapLimitBytes) {
             try {
-                return write(bytes);
+                return writeToFile(bytes);
             } catch (IOException e) {
-                if (!warned) {
-                    warned = true;
+                if (!hasWarned) {
+                    hasWarned = true;
                     LOG.warn("waiting kanban may fill the heap, because {} takes no file: {}", folder, e.toString());
                 }
             }
         }
         heapBytes += bytes.length;
-        return new OnHeap(bytes);
+        return new HeapBody(bytes);
     }
 
-    private Body write(byte[] bytes) throws IOException {
-        SpoolFile file = newest;
-        if (file == null || file.bodies == 0 || file.size >= FILE_BYTES) {
+    private SpooledBody writeToFile(byte[] bytes) throws IOException {
+        SpoolFile file = currentFile;
+        if (file == null || file.bodyCount == 0 || file.size >= ROLLOVER_BYTES) {
             file = new SpoolFile(folder);
-            newest = file;
+            currentFile = file;
         }
-        Body body = new InFile(file, bytes.length);
+        SpooledBody body = new FileBody(file, bytes.length);
         try {
             file.content.seek(file.size);
             file.content.write(bytes);
@@ -133,7 +133,7 @@ public final class Spool {
         final RandomAccessFile content;
 
         long size;
-        int bodies;
+        int bodyCount;
 
         SpoolFile(Path folder) throws IOException {
             Path path = Files.createTempFile(folder, "aion-spool", "");
@@ -147,11 +147,11 @@ public final class Spool {
         }
     }
 
-    private final class OnHeap implements Body {
+    private final class HeapBody implements SpooledBody {
         private final byte[] bytes;
         private boolean released;
 
-        OnHeap(byte[] bytes) {
+        HeapBody(byte[] bytes) {
             this.bytes = bytes;
         }
 
@@ -174,17 +174,17 @@ public final class Spool {
         }
     }
 
-    private final class InFile implements Body {
+    private final class FileBody implements SpooledBody {
         private final SpoolFile file;
-        private final long start;
+        private final long offset;
         private final int length;
         private boolean released;
 
-        InFile(SpoolFile file, int length) {
+        FileBody(SpoolFile file, int length) {
             this.file = file;
             this.length = length;
-            start = file.size;
-            file.bodies++;
+            offset = file.size;
+            file.bodyCount++;
         }
 
         @Override
@@ -194,11 +194,11 @@ public final class Spool {
 
         @Override
         public <T> T decode(Function<byte[], T> decoder) {
-            decoding.lock();
+            decodeLock.lock();
             try {
                 return decoder.apply(bytes());
             } finally {
-                decoding.unlock();
+                decodeLock.unlock();
             }
         }
 
@@ -207,7 +207,7 @@ public final class Spool {
             byte[] bytes = new byte[length];
             synchronized (Spool.this) {
                 try {
-                    file.content.seek(start);
+                    file.content.seek(offset);
                     file.content.readFully(bytes);
                 } catch (IOException e) {
                     throw new UncheckedIOException("a kanban can't be read back from " + folder, e);
@@ -219,7 +219,7 @@ public final class Spool {
         @Override
         public void release() {
             synchronized (Spool.this) {
-                if (!released && --file.bodies == 0) {
+                if (!released && --file.bodyCount == 0) {
                     try {
                         file.content.close();
                     } catch (IOException e) {
@@ -235,7 +235,7 @@ public final class Spool {
             synchronized (Spool.this) {
                 released = true;
                 // The file's body count will never reach zero now, so let go of the file and start a new one.
-                newest = null;
+                currentFile = null;
             }
         }
     }

@@ -28,7 +28,7 @@ final class CrashMarks {
     }
 
     /** Marks a kanban, and returns how many processes have died while handling it. */
-    int begin(String id) {
+    int markAndCountCrashes(String id) {
         if (folder == null) {
             return 0;
         }
@@ -36,9 +36,9 @@ final class CrashMarks {
             Files.createDirectories(folder);
             Path mark = markFile(folder, id);
             // Add 1 for the previous delivery: it did not complete, or this kanban would not have been redelivered.
-            int crashes = count(mark) + 1;
-            Files.writeString(mark, Integer.toString(crashes));
-            return crashes;
+            int crashCount = readCrashCount(mark) + 1;
+            Files.writeString(mark, Integer.toString(crashCount));
+            return crashCount;
         } catch (IOException e) {
             LOG.debug("no mark for kanban {}: {}", id, e.toString());
             return 0;
@@ -46,7 +46,7 @@ final class CrashMarks {
     }
 
     /** Removes the mark. Call this when the handler has returned, or when the process is asked to stop. */
-    void end(String id) {
+    void removeMark(String id) {
         if (folder != null) {
             try {
                 Files.deleteIfExists(markFile(folder, id));
@@ -56,7 +56,7 @@ final class CrashMarks {
         }
     }
 
-    private static int count(Path mark) {
+    private static int readCrashCount(Path mark) {
         try {
             return Integer.parseInt(Files.readString(mark).strip());
         } catch (IOException | NumberFormatException e) {
@@ -67,6 +67,6 @@ final class CrashMarks {
 
     private static Path markFile(Path folder, String id) {
         // Hash the ID, because third-party IDs may contain characters that are invalid in a file name.
-        return folder.resolve(KanbanId.derived(id, "", 0, 0));
+        return folder.resolve(KanbanId.derive(id, "", 0, 0));
     }
 }

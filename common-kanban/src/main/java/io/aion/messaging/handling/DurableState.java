@@ -6,14 +6,14 @@ import com.rabbitmq.client.AMQP;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.messaging.ReceiverSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.receiving.QueueDelivery;
-import io.aion.messaging.state.Journal;
+import io.aion.messaging.state.StateJournal;
 import io.aion.messaging.state.JournalRecord;
 import io.aion.messaging.state.JournalRecord.StoredOutput;
-import io.aion.messaging.state.JournalRecord.Unsent;
+import io.aion.messaging.state.JournalRecord.UnsentOutputs;
 import io.aion.messaging.state.StoredState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,15 +36,15 @@ final class DurableState {
      * Unconfirmed outputs that an earlier process has stored.
      *
      * @param parent a stand-in for the input kanban that produced the outputs
-     * @param entered when the handler started, in epoch microseconds
-     * @param left when the handler returned, in epoch microseconds
+     * @param startMicros when the handler started, in epoch microseconds
+     * @param endMicros when the handler returned, in epoch microseconds
      */
-    record Resend(QueueDelivery parent, List<HandlerAttempt.Output> outputs, long entered, long left) {}
+    record Resend(QueueDelivery parent, List<HandlerAttempt.EncodedOutput> outputs, long startMicros, long endMicros) {}
 
     private final ReceiverSettings settings;
-    private final @Nullable Journal journal;
-    private final StoredState stored;
-    private final Queue<Unsent> unsent;
+    private final @Nullable StateJournal journal;
+    private final StoredState storedState;
+    private final Queue<UnsentOutputs> pendingResends;
     /** Whether this process runs under {@code aionctl test}, {@code try} or {@code replay}. */
     private final boolean dryRun =
             !Objects.requireNonNullElse(System.getenv("AION_TRIAL"), "").isBlank();
@@ -52,15 +52,15 @@ final class DurableState {
      * True until the first commit. Until then, a timer call is flagged as a redelivery, because that call may have
      * crashed the previous process.
      */
-    private boolean restarted = true;
+    private boolean isBeforeFirstCommit = true;
 
     DurableState(ReceiverSettings settings) {
         this.settings = settings;
         // The journal's folder is next to that of the crash markers. A receiver without that folder has no state.
-        Path marks = settings.marks();
-        journal = marks == null ? null : new Journal(marks.resolveSibling(".state"));
-        stored = new StoredState(journal);
-        unsent = new ArrayDeque<>(stored.unsent());
+        Path crashMarkFolder = settings.marks();
+        journal = crashMarkFolder == null ? null : new StateJournal(crashMarkFolder.resolveSibling(".state"));
+        storedState = new StoredState(journal);
+        pendingResends = new ArrayDeque<>(storedState.unsent());
     }
 
     /** Returns the stored values as JSON. */
@@ -68,78 +68,78 @@ final class DurableState {
         if (journal == null) {
             throw new IllegalStateException("this receiver has no folder for a state; use ReceiverSettings.withMarks");
         }
-        return stored.entries();
+        return storedState.entries();
     }
 
     boolean wasHandled(QueueDelivery kanban) {
-        return stored.knows(kanban.trail().id());
+        return storedState.wasHandled(kanban.trail().id());
     }
 
     /** Returns whether there are unsent outputs or timers. */
-    boolean isPending() {
-        return !unsent.isEmpty() || stored.hasTimers();
+    boolean hasPendingWork() {
+        return !pendingResends.isEmpty() || storedState.hasTimers();
     }
 
     /**
      * Returns whether the receiver must poll for due timers and unsent outputs. A dry run uses simulated time instead.
      */
-    boolean needsClock() {
-        return isPending() && !dryRun;
+    boolean needsPolling() {
+        return hasPendingWork() && !dryRun;
     }
 
     /** Returns whether the message only advances the simulated time of a dry run. */
     boolean isTick(QueueDelivery kanban) {
         return dryRun
-                && !TrailHeaders.text(kanban.properties(), TrailHeaders.TICK).isEmpty();
+                && !TrailHeaders.stringValue(kanban.properties(), TrailHeaders.TICK).isEmpty();
     }
 
     /** Removes and returns the next outputs that the previous process left unconfirmed. */
-    Optional<Resend> nextResend(KanbanReader reader) {
-        return Optional.ofNullable(unsent.poll()).map(first -> {
+    Optional<Resend> pollResend(KanbanReader reader) {
+        return Optional.ofNullable(pendingResends.poll()).map(unsentOutputs -> {
             QueueDelivery parent =
-                    localDelivery(reader, first.id(), first.flow(), TrailHeaders.TRACEPARENT, first.traceparent());
-            parent.whenHandled(() -> markSent(parent));
+                    localDelivery(reader, unsentOutputs.id(), unsentOutputs.flow(), TrailHeaders.TRACEPARENT, unsentOutputs.traceparent());
+            parent.setBeforeAck(() -> markSent(parent));
             return new Resend(
-                    parent, first.outputs().stream().map(this::output).toList(), first.entered(), first.left());
+                    parent, unsentOutputs.outputs().stream().map(this::toHandlerOutput).toList(), unsentOutputs.entered(), unsentOutputs.left());
         });
     }
 
     /** Returns a delivery for the earliest timer, if it is due by the given epoch milliseconds. */
-    Optional<QueueDelivery> dueTimer(KanbanReader reader, long until) {
-        return stored.due(until)
+    Optional<QueueDelivery> dueTimerCall(KanbanReader reader, long untilMillis) {
+        return storedState.nextDueTimer(untilMillis)
                 .map(timer -> localDelivery(reader, timer.id(), timer.id(), TrailHeaders.TIMER, timer.name()));
     }
 
     /** Stores the changes with the outputs, if the handler has used the state. */
-    void commit(QueueDelivery kanban, HandlerAttempt work, long entered, long left) throws IOException {
-        JournalRecord changes = work.changes(kanban.isLocal());
+    void commit(QueueDelivery kanban, HandlerAttempt attempt, long startMicros, long endMicros) throws IOException {
+        JournalRecord changes = attempt.pendingChanges(kanban.isLocal());
         if (changes == null) {
             return;
         }
         Trail trail = kanban.trail();
-        List<StoredOutput> outputs = work.finished().stream()
+        List<StoredOutput> outputs = attempt.finishedOutputs().stream()
                 .map(output -> new StoredOutput(output.target().routingKey(), new String(output.body(), UTF_8)))
                 .toList();
         // Store the input's ID to detect a redelivery. A timer call is never redelivered, so it stores none.
-        stored.commit(changes.with(
+        storedState.commit(changes.withHandled(
                 kanban.isLocal() ? "" : trail.id(),
-                new Unsent(trail.id(), trail.flow(), trail.traceparent(), entered, left, outputs)));
-        restarted = false;
-        kanban.whenHandled(() -> markSent(kanban));
+                new UnsentOutputs(trail.id(), trail.flow(), trail.traceparent(), startMicros, endMicros, outputs)));
+        isBeforeFirstCommit = false;
+        kanban.setBeforeAck(() -> markSent(kanban));
     }
 
     /** Records that a kanban's outputs need not be resent after a restart. Any thread may call this. */
     void markSent(QueueDelivery kanban) {
-        stored.sent(kanban.trail().id());
+        storedState.markSent(kanban.trail().id());
     }
 
     /** Moves a kanban to the dead-letter queue. A failed timer is also removed, so that it does not fire again. */
-    void giveUp(QueueDelivery kanban, String reason) {
-        String timer = kanban.isLocal() ? TrailHeaders.text(kanban.properties(), TrailHeaders.TIMER) : "";
-        if (!timer.isEmpty()) {
-            stored.dropTimer(timer, kanban.trail().id());
+    void deadLetter(QueueDelivery kanban, String reason) {
+        String timerName = kanban.isLocal() ? TrailHeaders.stringValue(kanban.properties(), TrailHeaders.TIMER) : "";
+        if (!timerName.isEmpty()) {
+            storedState.dropTimer(timerName, kanban.trail().id());
         }
-        kanban.park(timer.isEmpty() ? reason : "the timer '" + timer + "': " + reason);
+        kanban.deadLetter(timerName.isEmpty() ? reason : "the timer '" + timerName + "': " + reason);
     }
 
     void sync() {
@@ -148,20 +148,20 @@ final class DurableState {
         }
     }
 
-    private HandlerAttempt.Output output(StoredOutput output) {
-        return new HandlerAttempt.Output(
-                new Target(settings.exchange(), output.key()), output.body().getBytes(UTF_8), null, null);
+    private HandlerAttempt.EncodedOutput toHandlerOutput(StoredOutput output) {
+        return new HandlerAttempt.EncodedOutput(
+                new PublishTarget(settings.exchange(), output.key()), output.body().getBytes(UTF_8), null, null);
     }
 
     /** Creates a delivery that does not come from RabbitMQ, to serve as the input of a timer call or a resend. */
     private QueueDelivery localDelivery(KanbanReader reader, String id, String flow, String header, String value) {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
-                .contentType(KanbanCodec.JSON)
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .messageId(id)
                 .correlationId(flow)
                 .appId(settings.service())
                 .headers(Map.of(header, value))
                 .build();
-        return reader.local(properties, restarted);
+        return reader.createLocalDelivery(properties, isBeforeFirstCommit);
     }
 }

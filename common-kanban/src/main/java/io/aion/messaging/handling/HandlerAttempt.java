@@ -4,7 +4,7 @@ import io.aion.cache.Attachment;
 import io.aion.cache.Payload;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -12,7 +12,7 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.State;
 import io.aion.messaging.Work;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.sending.KanbanSender;
@@ -32,52 +32,52 @@ final class HandlerAttempt implements Work {
     /**
      * An output. It is encoded immediately, so that {@code finish} can reject it while the handler is running.
      *
-     * @param brings the new payloads (binary attachments) to write before sending; null for none
-     * @param handsOn the output's unparsed payload references. An input payload that they name is forwarded, and must
+     * @param newPayloads the new payloads (binary attachments) to write before sending; null for none
+     * @param payloadReferences the output's unparsed payload references. An input payload that they name is forwarded, and must
      *     not be freed. Null if the input or the output has no payloads
      */
-    record Output(
-            Target target,
+    record EncodedOutput(
+            PublishTarget target,
             byte[] body,
-            @Nullable Attachment brings,
-            @Nullable Object handsOn) {}
+            @Nullable Attachment newPayloads,
+            @Nullable Object payloadReferences) {}
 
     private final Delivery delivery;
     private final Kanban input;
-    private final int attempt;
-    private final KanbanOutputs outputs;
+    private final int attemptNumber;
+    private final KanbanOutputs outputRouter;
     private final KanbanSender sender;
     private final int maxOutputs;
-    private final ProgressSender progress;
+    private final ProgressSender progressSender;
     private final Payloads payloads;
-    private final Supplier<Map<String, String>> entries;
-    private final boolean hasPayloads;
+    private final Supplier<Map<String, String>> stateEntries;
+    private final boolean inputHasPayloads;
 
-    private final List<Output> finished = new ArrayList<>(1);
+    private final List<EncodedOutput> finishedOutputs = new ArrayList<>(1);
     /** Whether the handler has returned, after which no output would be sent. */
-    private volatile boolean returned;
+    private volatile boolean handlerReturned;
     /** Null until the handler uses the state. */
     private @Nullable StateChanges changes;
 
     HandlerAttempt(
             Delivery delivery,
-            int attempt,
-            KanbanOutputs outputs,
+            int attemptNumber,
+            KanbanOutputs outputRouter,
             KanbanSender sender,
             int maxOutputs,
-            ProgressSender progress,
+            ProgressSender progressSender,
             Payloads payloads,
-            Supplier<Map<String, String>> entries) {
+            Supplier<Map<String, String>> stateEntries) {
         this.delivery = delivery;
-        this.attempt = attempt;
-        this.outputs = outputs;
+        this.attemptNumber = attemptNumber;
+        this.outputRouter = outputRouter;
         this.sender = sender;
         this.maxOutputs = maxOutputs;
-        this.progress = progress;
+        this.progressSender = progressSender;
         this.payloads = payloads;
-        this.entries = entries;
+        this.stateEntries = stateEntries;
         input = delivery.kanban();
-        hasPayloads = Payloads.handedOn(input) != null;
+        inputHasPayloads = Payloads.handedOn(input) != null;
     }
 
     @Override
@@ -99,50 +99,50 @@ final class HandlerAttempt implements Work {
 
     @Override
     public boolean foreign() {
-        return delivery.foreign();
+        return delivery.isForeign();
     }
 
     @Override
     public boolean repeated() {
-        return delivery.repeated();
+        return delivery.isRedelivered();
     }
 
     @Override
     public int attempt() {
-        return attempt;
+        return attemptNumber;
     }
 
     @Override
     public String timer() {
-        return TrailHeaders.text(delivery.properties(), TrailHeaders.TIMER);
+        return TrailHeaders.stringValue(delivery.properties(), TrailHeaders.TIMER);
     }
 
     @Override
     public State state() {
-        return usedState();
+        return stateForHandler();
     }
 
     @Override
     public void setTimer(String name, Instant time) {
-        usedState().setTimer(name, time);
+        stateForHandler().setTimer(name, time);
     }
 
     @Override
     public void cancelTimer(String name) {
-        usedState().cancelTimer(name);
+        stateForHandler().cancelTimer(name);
     }
 
-    private StateChanges usedState() {
-        if (returned) {
+    private StateChanges stateForHandler() {
+        if (handlerReturned) {
             throw new IllegalStateException("the state was used after the handler of kanban " + trail().id()
                     + " had returned; wait for what uses it");
         }
-        return changes();
+        return pendingChanges();
     }
 
-    private StateChanges changes() {
+    private StateChanges pendingChanges() {
         if (changes == null) {
-            changes = new StateChanges(entries.get(), timer(), time());
+            changes = new StateChanges(stateEntries.get(), timer(), time());
         }
         return changes;
     }
@@ -150,17 +150,17 @@ final class HandlerAttempt implements Work {
     /**
      * Returns the state changes to commit, or null if the handler has not used the state and this is not a timer call.
      *
-     * @param timerCall whether a stored timer triggered this call. The changes then remove that timer, unless the
+     * @param isTimerCall whether a stored timer triggered this call. The changes then remove that timer, unless the
      *     handler has set it again
      */
     @Nullable
-    JournalRecord changes(boolean timerCall) {
-        return changes == null && !timerCall ? null : changes().record(timerCall);
+    JournalRecord pendingChanges(boolean isTimerCall) {
+        return changes == null && !isTimerCall ? null : pendingChanges().toRecord(isTimerCall);
     }
 
     @Override
     public void progress(double done, String text) throws InterruptedException {
-        progress.report(delivery.trail(), done, text);
+        progressSender.report(delivery.trail(), done, text);
     }
 
     @Override
@@ -179,36 +179,36 @@ final class HandlerAttempt implements Work {
     }
 
     @Override
-    public void finish(Kanban output, Map<String, ? extends Payload> attached) {
-        if (returned) {
+    public void finish(Kanban output, Map<String, ? extends Payload> payloadsByName) {
+        if (handlerReturned) {
             throw new IllegalStateException("finish(...) of kanban " + trail().id()
                     + " came after its handler had returned; wait for what calls it");
         }
-        if (finished.size() >= maxOutputs) {
+        if (finishedOutputs.size() >= maxOutputs) {
             throw new IllegalStateException(
                     "one kanban may have " + maxOutputs + " outputs at most; put more into one of them");
         }
-        Kanban numbered = outputs.assignNumber(output);
-        Target target = outputs.target(numbered);
-        if (attached.isEmpty()) {
-            finished.add(new Output(target, sender.encode(numbered), null, forwarded(numbered)));
+        Kanban numbered = outputRouter.assignInstanceNumber(output);
+        PublishTarget target = outputRouter.target(numbered);
+        if (payloadsByName.isEmpty()) {
+            finishedOutputs.add(new EncodedOutput(target, sender.encode(numbered), null, referencesToForward(numbered)));
             return;
         }
-        Attachment attachment = attach(numbered, attached);
-        Kanban complete = attachment.kanban();
-        finished.add(new Output(
-                target, sender.encode(complete), attachment.hasBytes() ? attachment : null, forwarded(complete)));
+        Attachment attachment = attach(numbered, payloadsByName);
+        Kanban withReferences = attachment.kanban();
+        finishedOutputs.add(new EncodedOutput(
+                target, sender.encode(withReferences), attachment.hasBytes() ? attachment : null, referencesToForward(withReferences)));
     }
 
     /** Returns an output's payload references, which matter only if the input has payloads to free. */
-    private @Nullable Object forwarded(Kanban output) {
-        return hasPayloads ? Payloads.handedOn(output) : null;
+    private @Nullable Object referencesToForward(Kanban output) {
+        return inputHasPayloads ? Payloads.handedOn(output) : null;
     }
 
-    private Attachment attach(Kanban output, Map<String, ? extends Payload> attached) {
+    private Attachment attach(Kanban output, Map<String, ? extends Payload> payloadsByName) {
         try {
-            return payloads.attach(output, attached);
-        } catch (BadKanban e) {
+            return payloads.attach(output, payloadsByName);
+        } catch (InvalidKanbanException e) {
             throw new KanbanRefused(e.reason());
         }
     }
@@ -219,17 +219,17 @@ final class HandlerAttempt implements Work {
      * @throws RuntimeException if a payload cannot be written. The payloads written so far are then deleted
      */
     void writePayloads() {
-        returned = true;
+        handlerReturned = true;
         List<Attachment> written = new ArrayList<>(0);
         try {
-            for (ListIterator<Output> iterator = finished.listIterator(); iterator.hasNext(); ) {
-                Output output = iterator.next();
-                if (output.brings() != null) {
-                    Attachment done = payloads.write(output.brings());
-                    written.add(done);
+            for (ListIterator<EncodedOutput> iterator = finishedOutputs.listIterator(); iterator.hasNext(); ) {
+                EncodedOutput output = iterator.next();
+                if (output.newPayloads() != null) {
+                    Attachment attachment = payloads.write(output.newPayloads());
+                    written.add(attachment);
                     // The reference changes if a payload was stored elsewhere than planned.
-                    byte[] body = sender.encode(done.kanban());
-                    iterator.set(new Output(output.target(), body, done, output.handsOn()));
+                    byte[] body = sender.encode(attachment.kanban());
+                    iterator.set(new EncodedOutput(output.target(), body, attachment, output.payloadReferences()));
                 }
             }
         } catch (RuntimeException e) {
@@ -240,16 +240,16 @@ final class HandlerAttempt implements Work {
 
     /** Returns the received payloads that no output forwards. */
     List<PayloadReference> unusedPayloads() {
-        if (!hasPayloads) {
+        if (!inputHasPayloads) {
             return List.of();
         }
         List<@Nullable Object> forwarded = new ArrayList<>();
-        finished.forEach(output -> forwarded.add(output.handsOn()));
+        finishedOutputs.forEach(output -> forwarded.add(output.payloadReferences()));
         return Payloads.unused(input, forwarded);
     }
 
     /** Returns the outputs so far. */
-    List<Output> finished() {
-        return finished;
+    List<EncodedOutput> finishedOutputs() {
+        return finishedOutputs;
     }
 }

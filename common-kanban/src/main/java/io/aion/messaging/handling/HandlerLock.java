@@ -19,11 +19,11 @@ final class HandlerLock {
 
     private volatile @Nullable Thread owner;
 
-    void run(Runnable work) {
+    void runExclusively(Runnable task) {
         lock.lock();
         owner = Thread.currentThread();
         try {
-            work.run();
+            task.run();
         } finally {
             owner = null;
             lock.unlock();
@@ -39,9 +39,9 @@ final class HandlerLock {
     }
 
     /** Waits for the handler to return, and returns false on timeout. */
-    boolean awaitFree(Duration limit) {
+    boolean awaitUnlocked(Duration timeout) {
         try {
-            if (lock.tryLock(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (lock.tryLock(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 lock.unlock();
                 return true;
             }

@@ -16,34 +16,34 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether to retry a handler that has thrown.
  *
- * @param stopping counted down at shutdown, which ends a pause between attempts early
+ * @param stopSignal counted down at shutdown, which ends a pause between attempts early
  * @param caller the class that calls the handler. Error messages omit its stack frame and those of its callers
  */
-record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLatch stopping, Class<?> caller) {
+record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLatch stopSignal, Class<?> caller) {
 
     private static final Logger LOG = LoggerFactory.getLogger(HandlerRetries.class);
 
     /**
      * Pauses and returns true if the handler gets another attempt. Otherwise moves the kanban to the dead-letter queue.
      */
-    boolean retryOrGiveUp(QueueDelivery kanban, int attempt, Throwable failure, Duration pause) {
+    boolean retryOrDeadLetter(QueueDelivery kanban, int attempt, Throwable failure, Duration pause) {
         if (failure instanceof GiveUp || failure instanceof PayloadGone) {
-            state.giveUp(kanban, String.valueOf(failure.getMessage()));
+            state.deadLetter(kanban, String.valueOf(failure.getMessage()));
             return false;
         }
-        String reason = Failures.describe(failure, caller);
+        String reason = HandlerFailures.describe(failure, caller);
         if (failure instanceof KanbanRefused) {
-            state.giveUp(kanban, "what its handler finished was refused: " + reason);
+            state.deadLetter(kanban, "what its handler finished was refused: " + reason);
             return false;
         }
         if (attempt >= settings.attempts()) {
-            state.giveUp(kanban, "its handler failed " + attempt + " times, at last with " + reason);
+            state.deadLetter(kanban, "its handler failed " + attempt + " times, at last with " + reason);
             return false;
         }
-        KanbanLogLine.about(LOG.atWarn(), kanban.trail())
+        KanbanLogLine.withIds(LOG.atWarn(), kanban.trail())
                 .log(
                         "the handler of {} failed on kanban {} of flow {}, attempt {} of {}, next in {} ms: {}",
-                        Names.instance(settings.service(), settings.number()),
+                        Names.instanceName(settings.service(), settings.number()),
                         kanban.trail().id(),
                         kanban.trail().flow(),
                         attempt,
@@ -51,7 +51,7 @@ record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLa
                         pause.toMillis(),
                         reason);
         try {
-            boolean stopped = stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+            boolean stopped = stopSignal.await(pause.toNanos(), TimeUnit.NANOSECONDS);
             LOG.debug("the pause is over, stopped: {}", stopped);
         } catch (InterruptedException e) {
             LOG.debug("the pause was cut short");

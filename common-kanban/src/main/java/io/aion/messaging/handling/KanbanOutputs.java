@@ -6,7 +6,7 @@ import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.ReceiverSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import java.util.List;
 
@@ -27,8 +27,8 @@ public final class KanbanOutputs {
      * Validates an output, and returns it as it would be sent. Throws {@link KanbanRefused} for an invalid instance
      * number, connection key, size or value.
      */
-    public Kanban checked(Kanban output) {
-        Kanban numbered = assignNumber(output);
+    public Kanban validate(Kanban output) {
+        Kanban numbered = assignInstanceNumber(output);
         // These two calls only validate: they throw if the output could not be sent.
         target(numbered);
         KanbanSender.encode(numbered, KanbanLimits.STANDARD);
@@ -36,7 +36,7 @@ public final class KanbanOutputs {
     }
 
     /** Sets this instance's number if the kanban has none. */
-    Kanban assignNumber(Kanban output) {
+    Kanban assignInstanceNumber(Kanban output) {
         return output.processNumber() == 0 ? output.withProcessNumber(settings.number()) : output;
     }
 
@@ -44,36 +44,36 @@ public final class KanbanOutputs {
      * Returns the output's exchange and routing key. Rejects a {@code processNumber} that no instance has. RabbitMQ has
      * no binding for such a number, so the output would silently take the default route.
      */
-    Target target(Kanban output) {
+    PublishTarget target(Kanban output) {
         int number = output.processNumber();
-        boolean known = number == settings.number() || (number >= 1 && number <= settings.scale());
-        if (!known) {
+        boolean isValidNumber = number == settings.number() || (number >= 1 && number <= settings.scale());
+        if (!isValidNumber) {
             String allowed = settings.scale() > 0
                     ? "the numbers 1 to " + settings.scale()
                     : "number " + settings.number() + " here";
             throw new KanbanRefused("the finished kanban has processNumber " + number + ", but " + settings.service()
                     + " has " + allowed + "; leave processNumber as it was received");
         }
-        return Target.finished(settings.exchange(), output, settings.reader().deviceName());
+        return PublishTarget.forOutput(settings.exchange(), output, settings.reader().deviceName());
     }
 
     /**
      * Returns an output's trail, without a send time. The ID is the same each time the same input is handled.
      *
-     * @param ordinal the zero-based index of the output
-     * @param entered when the handler started, in epoch microseconds
-     * @param left when the handler returned, in epoch microseconds
+     * @param outputIndex the zero-based index of the output
+     * @param startMicros when the handler started, in epoch microseconds
+     * @param endMicros when the handler returned, in epoch microseconds
      */
-    Trail trail(Trail parent, int ordinal, long entered, long left) {
+    Trail trail(Trail parent, int outputIndex, long startMicros, long endMicros) {
         return new Trail(
-                KanbanId.derived(parent.id(), settings.service(), settings.number(), ordinal),
+                KanbanId.derive(parent.id(), settings.service(), settings.number(), outputIndex),
                 parent.flow(),
                 List.of(parent.id()),
                 settings.service(),
                 settings.number(),
                 0,
-                entered,
-                left,
+                startMicros,
+                endMicros,
                 parent.traceparent());
     }
 }

@@ -45,10 +45,10 @@ import org.slf4j.LoggerFactory;
 public final class KanbanReceiver implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KanbanReceiver.class);
-    private static final Duration INTERRUPT_WAIT = Duration.ofSeconds(2);
+    private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(2);
     /** How long a timer is delayed, so that an earlier kanban that is still in transit comes first. */
     private static final Duration TIMER_DELAY = Duration.ofSeconds(1);
-    private static final long TICK_MILLIS = 200;
+    private static final long TIMER_POLL_INTERVAL_MILLIS = 200;
 
     private final OutputSender sender;
     private final ReceiverSettings settings;
@@ -56,24 +56,24 @@ public final class KanbanReceiver implements AutoCloseable {
     private final Payloads payloads;
     private final Clock clock;
     private final KanbanOutputs outputs;
-    private final HandlerLock lock = new HandlerLock();
-    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final HandlerLock handlerLock = new HandlerLock();
+    private final CountDownLatch stopSignal = new CountDownLatch(1);
     /** The kanban in the handler, if it is a redelivery. */
     private final AtomicReference<QueueDelivery> currentRedelivery = new AtomicReference<>();
 
     private final OutputPublisher publisher;
     private final HandlerRetries retries;
-    private final ProgressSender progress;
-    private final CrashMarks marks;
+    private final ProgressSender progressSender;
+    private final CrashMarks crashMarks;
     private final DurableState state;
     private final KanbanReader reader;
     /**
      * Completes at the end of the constructor, because the first kanban may arrive before {@link #reader} is assigned.
      */
-    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+    private final CompletableFuture<Void> constructed = new CompletableFuture<>();
 
     private final AtomicBoolean timersStarted = new AtomicBoolean();
-    private volatile boolean interrupted;
+    private volatile boolean handlerInterrupted;
 
     private KanbanReceiver(
             BrokerConnection connection,
@@ -83,22 +83,22 @@ public final class KanbanReceiver implements AutoCloseable {
             Handler handler,
             Payloads payloads,
             Clock clock,
-            Duration linger) {
+            Duration receiptDelay) {
         this.sender = sender;
         this.settings = settings;
         this.handler = handler;
         this.payloads = payloads;
         this.clock = clock;
         outputs = new KanbanOutputs(settings);
-        progress = new ProgressSender(sender.sender(), settings);
-        marks = new CrashMarks(settings.marks());
+        progressSender = new ProgressSender(sender.sender(), settings);
+        crashMarks = new CrashMarks(settings.marks());
         state = new DurableState(settings);
-        publisher = new OutputPublisher(sender, outputs, new ReceiptSender(sender.sender(), settings, linger), state);
-        retries = new HandlerRetries(settings, state, stopping, KanbanReceiver.class);
+        publisher = new OutputPublisher(sender, outputs, new ReceiptSender(sender.sender(), settings, receiptDelay), state);
+        retries = new HandlerRetries(settings, state, stopSignal, KanbanReceiver.class);
         // With null, the reader opens its own sender for dead letters, so a full dead-letter queue blocks no output.
         reader = KanbanReader.open(connection, null, queue, settings.reader(), this::onDelivery, clock);
-        startTimers();
-        opened.complete(null);
+        startTimerThreadIfNeeded();
+        constructed.complete(null);
     }
 
     /**
@@ -121,7 +121,7 @@ public final class KanbanReceiver implements AutoCloseable {
     }
 
     /**
-     * Starts a receiver that batches its receipts. Each receipt waits up to {@code linger}, so that it can cover
+     * Starts a receiver that batches its receipts. Each receipt waits up to {@code receiptDelay}, so that it can cover
      * several kanban. The other parameters are the same as for the other {@code open}.
      */
     public static KanbanReceiver open(
@@ -132,8 +132,8 @@ public final class KanbanReceiver implements AutoCloseable {
             Handler handler,
             Payloads payloads,
             Clock clock,
-            Duration linger) {
-        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, linger);
+            Duration receiptDelay) {
+        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, receiptDelay);
     }
 
     /** Returns the reader's counters. */
@@ -161,22 +161,22 @@ public final class KanbanReceiver implements AutoCloseable {
         if (isStopping()) {
             return;
         }
-        stopping.countDown();
+        stopSignal.countDown();
         QueueDelivery current = currentRedelivery.get();
         if (current != null) {
             // Remove the crash marker: a kill during the shutdown must not count against this kanban.
-            marks.end(current.trail().id());
+            crashMarks.removeMark(current.trail().id());
         }
-        long start = System.nanoTime();
+        long startNanos = System.nanoTime();
         reader.close();
         // Also wait for a timer call, which the reader does not track.
-        lock.awaitFree(settings.reader().stopWait().minusNanos(System.nanoTime() - start));
-        Thread busy = lock.owner();
-        if (busy != null) {
-            interrupted = true;
-            busy.interrupt();
-            if (!lock.awaitFree(INTERRUPT_WAIT)) {
-                LOG.warn("the handler of {} goes on although it was interrupted; its kanban comes again", name());
+        handlerLock.awaitUnlocked(settings.reader().stopWait().minusNanos(System.nanoTime() - startNanos));
+        Thread handlerThread = handlerLock.owner();
+        if (handlerThread != null) {
+            handlerInterrupted = true;
+            handlerThread.interrupt();
+            if (!handlerLock.awaitUnlocked(INTERRUPT_TIMEOUT)) {
+                LOG.warn("the handler of {} goes on although it was interrupted; its kanban comes again", instanceName());
             }
         }
         state.sync();
@@ -187,13 +187,13 @@ public final class KanbanReceiver implements AutoCloseable {
      * time fire first.
      */
     private void onDelivery(QueueDelivery kanban) {
-        lock.run(() -> {
+        handlerLock.runExclusively(() -> {
             if (state.wasHandled(kanban)) {
-                kanban.handled();
+                kanban.acknowledge();
                 return;
             }
-            if (state.isPending()) {
-                catchUp(kanban.trail().time(clock), () -> true);
+            if (state.hasPendingWork()) {
+                resendAndFireTimers(kanban.trail().time(clock), () -> true);
             }
             // A dry run, such as "aionctl test", advances its simulated time with tick messages. A tick only makes
             // timers fire, so it gets a receipt and no handler call.
@@ -202,43 +202,43 @@ public final class KanbanReceiver implements AutoCloseable {
             } else {
                 handleWithCrashMark(kanban);
             }
-            startTimers();
+            startTimerThreadIfNeeded();
         });
-        if (kanban.repeated()) {
+        if (kanban.isRedelivered()) {
             // Wait for the acknowledgement, so that a crash on the next kanban does not redeliver this one.
-            kanban.awaitDone();
+            kanban.awaitSettled();
         }
     }
 
-    private void startTimers() {
-        if (state.needsClock() && timersStarted.compareAndSet(false, true)) {
-            Runnable ticks = () -> {
+    private void startTimerThreadIfNeeded() {
+        if (state.needsPolling() && timersStarted.compareAndSet(false, true)) {
+            Runnable pollTimers = () -> {
                 while (!isStopping()) {
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS));
-                    lock.run(() -> catchUp(clock.instant().minus(TIMER_DELAY), () -> reader.isIdle(TIMER_DELAY)));
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TIMER_POLL_INTERVAL_MILLIS));
+                    handlerLock.runExclusively(() -> resendAndFireTimers(clock.instant().minus(TIMER_DELAY), () -> reader.isIdle(TIMER_DELAY)));
                 }
             };
-            Threads.daemons("timers-" + name() + "-").newThread(ticks).start();
+            Threads.daemonFactory("timers-" + instanceName() + "-").newThread(pollTimers).start();
         }
     }
 
     /**
      * Resends the outputs that the previous process left unconfirmed, and fires the timers that are due by
-     * {@code until}. Stops as soon as {@code allowed} returns false.
+     * {@code until}. Stops as soon as {@code mayContinue} returns false.
      */
-    private void catchUp(Instant until, BooleanSupplier allowed) {
-        opened.join();
-        while (!isStopping() && allowed.getAsBoolean()) {
-            DurableState.Resend resend = state.nextResend(reader).orElse(null);
+    private void resendAndFireTimers(Instant until, BooleanSupplier mayContinue) {
+        constructed.join();
+        while (!isStopping() && mayContinue.getAsBoolean()) {
+            DurableState.Resend resend = state.pollResend(reader).orElse(null);
             if (resend != null) {
-                publisher.publish(resend.parent(), resend.outputs(), resend.entered(), resend.left());
+                publisher.publish(resend.parent(), resend.outputs(), resend.startMicros(), resend.endMicros());
                 continue;
             }
-            QueueDelivery call = state.dueTimer(reader, until.toEpochMilli()).orElse(null);
-            if (call == null) {
+            QueueDelivery timerCall = state.dueTimerCall(reader, until.toEpochMilli()).orElse(null);
+            if (timerCall == null) {
                 return;
             }
-            handleWithCrashMark(call);
+            handleWithCrashMark(timerCall);
         }
     }
 
@@ -247,24 +247,24 @@ public final class KanbanReceiver implements AutoCloseable {
      * dead-lettered.
      */
     private void handleWithCrashMark(QueueDelivery kanban) {
-        if (!kanban.repeated()) {
+        if (!kanban.isRedelivered()) {
             handle(kanban);
             return;
         }
         String id = kanban.trail().id();
-        int crashes = marks.begin(id);
+        int crashCount = crashMarks.markAndCountCrashes(id);
         currentRedelivery.set(kanban);
         try {
-            if (crashes >= settings.attempts()) {
-                state.giveUp(
+            if (crashCount >= settings.attempts()) {
+                state.deadLetter(
                         kanban,
-                        "the process of " + name() + " ended " + crashes + " times while it handled this kanban");
+                        "the process of " + instanceName() + " ended " + crashCount + " times while it handled this kanban");
             } else {
                 handle(kanban);
             }
         } finally {
             currentRedelivery.set(null);
-            marks.end(id);
+            crashMarks.removeMark(id);
         }
     }
 
@@ -280,43 +280,43 @@ public final class KanbanReceiver implements AutoCloseable {
                     outputs,
                     sender.sender(),
                     settings.maxOutputs(),
-                    progress,
+                    progressSender,
                     payloads,
                     state::entries);
-            long entered = Micros.now(clock);
+            long startMicros = Micros.now(clock);
             try {
                 handler.handle(work);
-                if (!interrupted) {
+                if (!handlerInterrupted) {
                     // A handler that interrupts its own thread must not stop the sending of its outputs.
                     boolean unused = Thread.interrupted();
-                    long left = Micros.now(clock);
+                    long endMicros = Micros.now(clock);
                     work.writePayloads();
-                    state.commit(kanban, work, entered, left);
+                    state.commit(kanban, work, startMicros, endMicros);
                     freeWhenAcknowledged(kanban, work.unusedPayloads());
-                    publisher.publish(kanban, work.finished(), entered, left);
+                    publisher.publish(kanban, work.finishedOutputs(), startMicros, endMicros);
                     return;
                 }
             } catch (Throwable failure) {
                 // Catch errors too, so that a kanban that overflows the stack is not redelivered forever.
-                if (!isStopping() && !retries.retryOrGiveUp(kanban, attempt, failure, backoff.next())) {
+                if (!isStopping() && !retries.retryOrDeadLetter(kanban, attempt, failure, backoff.next())) {
                     return;
                 }
             }
         }
-        kanban.giveBack();
+        kanban.requeue();
     }
 
-    private void freeWhenAcknowledged(QueueDelivery kanban, List<PayloadReference> unused) {
-        if (!unused.isEmpty()) {
-            kanban.whenAcknowledged(() -> payloads.free(unused));
+    private void freeWhenAcknowledged(QueueDelivery kanban, List<PayloadReference> unusedPayloads) {
+        if (!unusedPayloads.isEmpty()) {
+            kanban.setAfterAck(() -> payloads.free(unusedPayloads));
         }
     }
 
     private boolean isStopping() {
-        return interrupted || stopping.getCount() == 0;
+        return handlerInterrupted || stopSignal.getCount() == 0;
     }
 
-    private String name() {
-        return Names.instance(settings.service(), settings.number());
+    private String instanceName() {
+        return Names.instanceName(settings.service(), settings.number());
     }
 }

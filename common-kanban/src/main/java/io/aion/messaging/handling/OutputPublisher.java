@@ -25,55 +25,55 @@ record OutputPublisher(OutputSender sender, KanbanOutputs outputs, ReceiptSender
      * Publishes the outputs, blocking while too many earlier ones await RabbitMQ's confirm.
      *
      * @param kanban the input
-     * @param entered when its handler started, in epoch microseconds
-     * @param left when its handler returned, in epoch microseconds
+     * @param startMicros when its handler started, in epoch microseconds
+     * @param endMicros when its handler returned, in epoch microseconds
      */
-    void publish(QueueDelivery kanban, List<HandlerAttempt.Output> finished, long entered, long left) {
-        if (finished.isEmpty()) {
-            receipts.add(kanban, outputs.trail(kanban.trail(), 0, entered, left));
+    void publish(QueueDelivery kanban, List<HandlerAttempt.EncodedOutput> encodedOutputs, long startMicros, long endMicros) {
+        if (encodedOutputs.isEmpty()) {
+            receipts.add(kanban, outputs.trail(kanban.trail(), 0, startMicros, endMicros));
             return;
         }
-        List<CompletableFuture<Void>> confirms = new ArrayList<>(finished.size());
+        List<CompletableFuture<Void>> confirms = new ArrayList<>(encodedOutputs.size());
         try {
-            for (HandlerAttempt.Output output : finished) {
-                Trail trail = outputs.trail(kanban.trail(), confirms.size(), entered, left);
+            for (HandlerAttempt.EncodedOutput output : encodedOutputs) {
+                Trail trail = outputs.trail(kanban.trail(), confirms.size(), startMicros, endMicros);
                 confirms.add(sender.send(output.target(), output.body(), trail).logged());
             }
-            if (kanban.repeated()) {
+            if (kanban.isRedelivered()) {
                 // The sender may be collecting copies of the outputs for the log. Send that batch now: the next kanban
                 // waits until a redelivered kanban is acknowledged, so the batch would not fill up.
-                sender.hurry();
+                sender.flushLogBatch();
             }
         } catch (InterruptedException | IllegalStateException e) {
-            KanbanLogLine.about(LOG.atInfo(), kanban.trail())
+            KanbanLogLine.withIds(LOG.atInfo(), kanban.trail())
                     .log(
                             "stopped before the outputs of kanban {} of flow {} were sent; it comes again",
                             kanban.trail().id(),
                             kanban.trail().flow());
-            kanban.giveBack();
+            kanban.requeue();
             return;
         }
-        CompletableFuture<Void> all = confirms.size() == 1
+        CompletableFuture<Void> allConfirmed = confirms.size() == 1
                 ? confirms.get(0)
                 : CompletableFuture.allOf(confirms.toArray(CompletableFuture[]::new));
-        all.whenComplete((done, failure) -> settle(kanban, failure));
+        allConfirmed.whenComplete((done, failure) -> onPublishCompleted(kanban, failure));
     }
 
     /**
      * Acknowledges the input if all outputs were confirmed, dead-letters it if one was refused, and otherwise requeues
      * it.
      */
-    private void settle(QueueDelivery kanban, @Nullable Throwable failure) {
+    private void onPublishCompleted(QueueDelivery kanban, @Nullable Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause == null) {
-            kanban.handled();
+            kanban.acknowledge();
         } else if (cause instanceof KanbanRefused refused) {
             // Keep a restart from resending the refused output.
             state.markSent(kanban);
-            kanban.park("its output was refused: " + refused.getMessage());
+            kanban.deadLetter("its output was refused: " + refused.getMessage());
         } else {
-            kanban.giveBack();
+            kanban.requeue();
         }
     }
 }

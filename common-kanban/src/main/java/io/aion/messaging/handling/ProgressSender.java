@@ -3,7 +3,7 @@ package io.aion.messaging.handling;
 import io.aion.kanban.Trail;
 import io.aion.messaging.Progress;
 import io.aion.messaging.ReceiverSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.topology.Names;
 import java.time.Duration;
@@ -15,28 +15,28 @@ import java.time.Duration;
 final class ProgressSender {
 
     /** At this interval, a hundred reporting instances use a tenth of the throughput of AION's kanban log. */
-    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(500);
 
     private final KanbanSender sender;
     private final ReceiverSettings settings;
-    private final Target target;
-    private long lastSent = System.nanoTime() - INTERVAL.toNanos();
+    private final PublishTarget target;
+    private long lastSentNanos = System.nanoTime() - MIN_INTERVAL.toNanos();
 
     ProgressSender(KanbanSender sender, ReceiverSettings settings) {
         this.sender = sender;
         this.settings = settings;
-        target = new Target(settings.exchange(), Names.progressKey(settings.number()));
+        target = new PublishTarget(settings.exchange(), Names.progressKey(settings.number()));
     }
 
-    synchronized void report(Trail trail, double done, String text) throws InterruptedException {
+    synchronized void report(Trail trail, double fractionDone, String text) throws InterruptedException {
         long now = System.nanoTime();
-        if (now - lastSent < INTERVAL.toNanos()) {
+        if (now - lastSentNanos < MIN_INTERVAL.toNanos()) {
             return;
         }
-        Progress progress = new Progress(trail.id(), trail.flow(), done, text);
+        Progress progress = new Progress(trail.id(), trail.flow(), fractionDone, text);
         if (sender.trySendNotice(
                 target, settings.service(), settings.number(), Progress.CONTENT_TYPE, progress.write())) {
-            lastSent = now;
+            lastSentNanos = now;
         }
     }
 }

@@ -5,7 +5,7 @@ import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.connection.AckBatch;
 import io.aion.messaging.message.Receipt;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.threads.Monitors;
@@ -24,33 +24,33 @@ import org.slf4j.LoggerFactory;
  * kanban when RabbitMQ confirms the receipt. One receipt is in flight at a time, and kanban that finish meanwhile share
  * the next one. The prefetch limits the number of waiting kanban.
  *
- * <p>A receipt also waits up to {@link #linger} for more kanban, because each receipt costs RabbitMQ about as much work
+ * <p>A receipt also waits up to {@link #maxDelay} for more kanban, because each receipt costs RabbitMQ about as much work
  * as a kanban.
  */
 final class ReceiptSender {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReceiptSender.class);
 
-    private record Handled(QueueDelivery kanban, Trail trail) {}
+    private record HandledKanban(QueueDelivery kanban, Trail trail) {}
 
     private final KanbanSender sender;
-    private final Target target;
+    private final PublishTarget target;
     private final ReceiverSettings settings;
-    private final Duration linger;
+    private final Duration maxDelay;
     /** The number of kanban at which a receipt is sent without further waiting. */
     private final int batchSize;
 
     private final Object lock = new Object();
-    private List<Handled> waiting = new ArrayList<>();
-    private boolean inFlight;
+    private List<HandledKanban> nextBatch = new ArrayList<>();
+    private boolean isReceiptInFlight;
 
-    ReceiptSender(KanbanSender sender, ReceiverSettings settings, Duration linger) {
+    ReceiptSender(KanbanSender sender, ReceiverSettings settings, Duration maxDelay) {
         this.sender = sender;
         this.settings = settings;
-        this.linger = linger;
+        this.maxDelay = maxDelay;
         // A batch takes only a quarter of the prefetch, so that kanban keep arriving until its receipt is confirmed.
-        batchSize = linger.toNanos() > 0 ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
-        target = new Target(settings.exchange(), Names.receiptKey(settings.number()));
+        batchSize = maxDelay.toNanos() > 0 ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
+        target = new PublishTarget(settings.exchange(), Names.receiptKey(settings.number()));
     }
 
     /**
@@ -60,14 +60,14 @@ final class ReceiptSender {
      */
     void add(QueueDelivery kanban, Trail trail) {
         synchronized (lock) {
-            waiting.add(new Handled(kanban, trail));
-            if (inFlight) {
-                if (waiting.size() == batchSize) {
+            nextBatch.add(new HandledKanban(kanban, trail));
+            if (isReceiptInFlight) {
+                if (nextBatch.size() == batchSize) {
                     lock.notifyAll();
                 }
                 return;
             }
-            inFlight = true;
+            isReceiptInFlight = true;
         }
         if (batchSize > 1) {
             sendInBackground();
@@ -89,9 +89,9 @@ final class ReceiptSender {
                 // The next kanban waits until a redelivered kanban is acknowledged, so the batch would not fill up.
                 Monitors.await(
                         lock,
-                        linger,
-                        () -> waiting.size() >= batchSize
-                                || waiting.get(0).kanban().repeated());
+                        maxDelay,
+                        () -> nextBatch.size() >= batchSize
+                                || nextBatch.get(0).kanban().isRedelivered());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -99,64 +99,64 @@ final class ReceiptSender {
     }
 
     private void send() {
-        List<Handled> batch;
+        List<HandledKanban> batch;
         synchronized (lock) {
-            batch = waiting;
-            waiting = new ArrayList<>();
+            batch = nextBatch;
+            nextBatch = new ArrayList<>();
             if (batch.isEmpty()) {
-                inFlight = false;
+                isReceiptInFlight = false;
                 return;
             }
         }
         CompletableFuture<Void> confirm;
         try {
-            byte[] body = Receipt.write(batch.stream().map(Handled::trail).toList());
+            byte[] body = Receipt.write(batch.stream().map(HandledKanban::trail).toList());
             confirm = sender.sendNotice(target, settings.service(), settings.number(), Receipt.CONTENT_TYPE, body);
         } catch (InterruptedException | RuntimeException | Error e) {
             // This usually means a shutdown. In any case, the next receipt must not wait for this one.
-            batch.forEach(item -> item.kanban().giveBack());
-            giveBackWaiting();
+            batch.forEach(item -> item.kanban().requeue());
+            requeueNextBatch();
             LOG.info(
                     "the log was not told that {} kanban were handled; they come again: {}",
                     batch.size(),
                     e.toString());
             return;
         }
-        confirm.whenComplete((done, failure) -> settle(batch, failure));
+        confirm.whenComplete((done, failure) -> onReceiptCompleted(batch, failure));
     }
 
     /**
      * Acknowledges the batch once its receipt is confirmed, or refused permanently. Any other failure requeues the
      * kanban.
      */
-    private void settle(List<Handled> batch, @Nullable Throwable failure) {
+    private void onReceiptCompleted(List<HandledKanban> batch, @Nullable Throwable failure) {
         if (failure == null || failure instanceof KanbanRefused) {
             if (failure != null) {
                 LOG.warn("the log does not know that {} kanban were handled: {}", batch.size(), failure.getMessage());
             }
-            AckBatch.run(() -> batch.forEach(item -> item.kanban().handled()));
-            boolean more;
+            AckBatch.run(() -> batch.forEach(item -> item.kanban().acknowledge()));
+            boolean hasMore;
             synchronized (lock) {
-                more = !waiting.isEmpty();
-                inFlight = more;
+                hasMore = !nextBatch.isEmpty();
+                isReceiptInFlight = hasMore;
             }
-            if (more) {
+            if (hasMore) {
                 // Switch threads: this one reads RabbitMQ's confirms, and sending may have to wait for a confirm.
                 sendInBackground();
             }
         } else {
-            batch.forEach(item -> item.kanban().giveBack());
-            giveBackWaiting();
+            batch.forEach(item -> item.kanban().requeue());
+            requeueNextBatch();
         }
     }
 
-    private void giveBackWaiting() {
-        List<Handled> rest;
+    private void requeueNextBatch() {
+        List<HandledKanban> batch;
         synchronized (lock) {
-            rest = waiting;
-            waiting = new ArrayList<>();
-            inFlight = false;
+            batch = nextBatch;
+            nextBatch = new ArrayList<>();
+            isReceiptInFlight = false;
         }
-        rest.forEach(item -> item.kanban().giveBack());
+        batch.forEach(item -> item.kanban().requeue());
     }
 }

@@ -28,15 +28,15 @@ public final class DeadHeaders {
     public static final String TIME = "aion-dead-time";
 
     /** The maximum size of all headers. They share one AMQP frame of 128 KiB with the other properties. */
-    private static final int MAX_HEADERS = 124 * 1024;
+    private static final int MAX_HEADERS_BYTES = 124 * 1024;
     /** The maximum length of the reason, which leaves space for other headers. */
-    private static final int MAX_REASON = 4_000;
+    private static final int MAX_REASON_LENGTH = 4_000;
     /**
-     * If the headers are too large in total, only small ones are kept: at most {@link #MAX_KEPT}, of this size each.
+     * If the headers are too large in total, only small ones are kept: at most {@link #MAX_SMALL_HEADERS}, of this size each.
      */
-    private static final int MAX_KEPT_BYTES = 255;
+    private static final int MAX_SMALL_HEADER_BYTES = 255;
 
-    private static final int MAX_KEPT = 50;
+    private static final int MAX_SMALL_HEADERS = 50;
 
     private static final String ELLIPSIS = " ...";
     private static final String TRIMMED_NOTE = "; its headers were too large to be kept, but for the small ones";
@@ -44,17 +44,17 @@ public final class DeadHeaders {
     private DeadHeaders() {}
 
     /** Why, where and when a kanban failed. */
-    public record Dead(String reason, String queue, String service, int number, Instant at) {}
+    public record FailureInfo(String reason, String queue, String service, int number, Instant at) {}
 
     /**
      * Returns the original properties with these headers, marked as persistent. Drops the user ID, because RabbitMQ
      * closes a channel that publishes under another user's name. Drops the expiration, because a dead letter waits for
      * an operator.
      */
-    public static AMQP.BasicProperties of(AMQP.BasicProperties properties, Dead dead) {
+    public static AMQP.BasicProperties toDeadLetterProperties(AMQP.BasicProperties properties, FailureInfo failure) {
         return properties
                 .builder()
-                .headers(add(properties.getHeaders(), dead))
+                .headers(addTo(properties.getHeaders(), failure))
                 .deliveryMode(2)
                 .userId(null)
                 .expiration(null)
@@ -62,30 +62,30 @@ public final class DeadHeaders {
     }
 
     /** Joins a reason and a note. If they are too long, it shortens the reason. */
-    public static String reason(String reason, String note) {
-        int maxLength = MAX_REASON - note.length();
+    public static String joinReason(String reason, String note) {
+        int maxLength = MAX_REASON_LENGTH - note.length();
         return (reason.length() <= maxLength ? reason : reason.substring(0, maxLength - ELLIPSIS.length()) + ELLIPSIS)
                 + note;
     }
 
     /** Adds these headers. If the result would not fit in an AMQP frame, keeps only the small original headers. */
-    public static Map<String, Object> add(@Nullable Map<String, Object> headers, Dead dead) {
+    public static Map<String, Object> addTo(@Nullable Map<String, Object> headers, FailureInfo failure) {
         Map<String, Object> original = headers == null ? Map.of() : headers;
-        Map<String, Object> all = merge(original, dead, "");
-        return size(all) <= MAX_HEADERS ? all : merge(smallHeaders(original), dead, TRIMMED_NOTE);
+        Map<String, Object> result = merge(original, failure, "");
+        return encodedSize(result) <= MAX_HEADERS_BYTES ? result : merge(smallHeaders(original), failure, TRIMMED_NOTE);
     }
 
-    private static Map<String, Object> merge(Map<String, Object> headers, Dead dead, String note) {
-        Map<String, Object> all = new LinkedHashMap<>(headers);
-        all.put(REASON, reason(dead.reason(), note));
-        all.put(QUEUE, dead.queue());
-        all.put(SERVICE, dead.service());
-        all.put(NUMBER, dead.number());
-        all.put(TIME, Micros.of(dead.at()));
-        return all;
+    private static Map<String, Object> merge(Map<String, Object> headers, FailureInfo failure, String note) {
+        Map<String, Object> result = new LinkedHashMap<>(headers);
+        result.put(REASON, joinReason(failure.reason(), note));
+        result.put(QUEUE, failure.queue());
+        result.put(SERVICE, failure.service());
+        result.put(NUMBER, failure.number());
+        result.put(TIME, Micros.of(failure.at()));
+        return result;
     }
 
-    private static long size(Map<String, Object> headers) {
+    private static long encodedSize(Map<String, Object> headers) {
         try {
             return Frame.tableSize(headers);
         } catch (UnsupportedEncodingException e) {
@@ -97,7 +97,7 @@ public final class DeadHeaders {
         Map<String, Object> kept = new LinkedHashMap<>();
         headers.entrySet().stream()
                 .filter(header -> isSmall(header.getValue()))
-                .limit(MAX_KEPT)
+                .limit(MAX_SMALL_HEADERS)
                 .forEach(header -> kept.put(header.getKey(), header.getValue()));
         return kept;
     }
@@ -107,7 +107,7 @@ public final class DeadHeaders {
                 || value instanceof Boolean
                 || (value != null
                         && !(value instanceof byte[])
-                        && value.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_KEPT_BYTES);
+                        && value.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_SMALL_HEADER_BYTES);
     }
 
     /**
@@ -117,7 +117,7 @@ public final class DeadHeaders {
      *
      * @param headers the headers of a message in the queue {@code dead} or {@code unrouted}, from AMQP or JSON
      */
-    public static Dead read(Map<String, ? extends @Nullable Object> headers) {
+    public static FailureInfo read(Map<String, ? extends @Nullable Object> headers) {
         String reason = text(headers, REASON);
         String queue = text(headers, QUEUE);
         if (reason.isEmpty() && !text(headers, "x-first-death-reason").isEmpty()) {
@@ -125,20 +125,20 @@ public final class DeadHeaders {
             reason = "RabbitMQ gave it up: " + death.get("reason");
             queue = String.valueOf(death.get("queue"));
         }
-        int number = (int) TrailHeaders.number(headers.get(NUMBER));
-        return new Dead(
+        int number = (int) TrailHeaders.toLong(headers.get(NUMBER));
+        return new FailureInfo(
                 reason,
                 queue,
                 text(headers, SERVICE),
                 number,
-                Micros.toInstant(TrailHeaders.number(headers.get(TIME))));
+                Micros.toInstant(TrailHeaders.toLong(headers.get(TIME))));
     }
 
     /** Returns the headers without the dead-letter headers and without any {@code x-} header. */
-    public static Map<String, Object> without(Map<String, Object> headers) {
-        Map<String, Object> all = new LinkedHashMap<>(headers);
-        all.keySet().removeIf(name -> name.startsWith("aion-dead-") || name.startsWith("x-"));
-        return all;
+    public static Map<String, Object> removeFrom(Map<String, Object> headers) {
+        Map<String, Object> result = new LinkedHashMap<>(headers);
+        result.keySet().removeIf(name -> name.startsWith("aion-dead-") || name.startsWith("x-"));
+        return result;
     }
 
     /** Returns the latest {@code x-death} entry. Falls back to the {@code x-first-death-*} headers if there is none. */

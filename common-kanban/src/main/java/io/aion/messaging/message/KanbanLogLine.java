@@ -11,23 +11,23 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 public final class KanbanLogLine {
 
-    public static final String KANBAN = "kanban";
-    public static final String FLOW = "flow";
+    public static final String KANBAN_KEY = "kanban";
+    public static final String FLOW_KEY = "flow";
 
     private KanbanLogLine() {}
 
     /** Adds the IDs from a kanban's trail. Call {@code log(...)} on the result to write the line. */
-    public static LoggingEventBuilder about(LoggingEventBuilder line, Trail trail) {
-        return about(line, trail.id(), trail.flow());
+    public static LoggingEventBuilder withIds(LoggingEventBuilder line, Trail trail) {
+        return withIds(line, trail.id(), trail.flow());
     }
 
     /** Adds the IDs from a message's properties. */
-    public static LoggingEventBuilder about(LoggingEventBuilder line, AMQP.BasicProperties properties) {
-        return about(line, properties.getMessageId(), properties.getCorrelationId());
+    public static LoggingEventBuilder withIds(LoggingEventBuilder line, AMQP.BasicProperties properties) {
+        return withIds(line, properties.getMessageId(), properties.getCorrelationId());
     }
 
     /** Adds the given IDs, which a third-party message may lack. */
-    public static LoggingEventBuilder about(LoggingEventBuilder line, @Nullable String id, @Nullable String flow) {
-        return line.addKeyValue(KANBAN, id == null ? "" : id).addKeyValue(FLOW, flow == null ? "" : flow);
+    public static LoggingEventBuilder withIds(LoggingEventBuilder line, @Nullable String id, @Nullable String flow) {
+        return line.addKeyValue(KANBAN_KEY, id == null ? "" : id).addKeyValue(FLOW_KEY, flow == null ? "" : flow);
     }
 }

@@ -2,7 +2,7 @@ package io.aion.messaging.message;
 
 import com.rabbitmq.client.AMQP;
 import io.aion.json.JsonErrors;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Trail;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class LogBatch {
     public static final String CONTENT_TYPE = "application/vnd.aion.batch+ndjson";
 
     /** The maximum number of kanban per batch, which bounds a reader's memory. Clients send far fewer. */
-    private static final int MAX_KANBAN = 1_000;
+    private static final int MAX_KANBAN_PER_BATCH = 1_000;
 
     private static final JsonFactory JSON = new JsonFactory();
 
@@ -42,16 +42,16 @@ public final class LogBatch {
      * @param body JSON without a line end
      */
     @SuppressWarnings("ArrayRecordComponent") // not copied and not compared
-    public record Copy(String routingKey, Trail trail, byte[] body) {}
+    public record KanbanCopy(String routingKey, Trail trail, byte[] body) {}
 
     /** One kanban of a batch, with the start (inclusive) and end (exclusive) offsets of its body. */
-    public record Located(String routingKey, Trail trail, int from, int to) {}
+    public record IndexEntry(String routingKey, Trail trail, int bodyStart, int bodyEnd) {}
 
     /** Encodes a batch. */
-    public static byte[] write(List<Copy> copies) {
+    public static byte[] write(List<KanbanCopy> copies) {
         // 600 bytes per kanban is only an estimate for the initial capacity.
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(copies.size() * 600);
-        for (Copy copy : copies) {
+        for (KanbanCopy copy : copies) {
             writeTrail(copy.routingKey(), copy.trail(), bytes);
             bytes.write('\n');
             bytes.writeBytes(copy.body());
@@ -83,47 +83,47 @@ public final class LogBatch {
      * Indexes the kanban of a batch without copying their bodies. The service name and instance number come from the
      * message's properties.
      *
-     * @throws BadKanban if the batch is malformed or empty
+     * @throws InvalidKanbanException if the batch is malformed or empty
      */
-    public static List<Located> locate(AMQP.BasicProperties properties, byte[] body) {
+    public static List<IndexEntry> index(AMQP.BasicProperties properties, byte[] body) {
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         String service = properties.getAppId() == null ? "" : properties.getAppId();
-        int number = (int) TrailHeaders.number(headers.get(TrailHeaders.NUMBER));
+        int number = (int) TrailHeaders.toLong(headers.get(TrailHeaders.INSTANCE_NUMBER));
         // Concatenate the trails for a single parser, because creating a parser costs as much as reading a trail.
         ByteArrayOutputStream trails = new ByteArrayOutputStream(body.length / 3);
-        List<int[]> bodies = new ArrayList<>();
+        List<int[]> bodyBounds = new ArrayList<>();
         int start = 0;
         do {
-            expect(bodies.size() < MAX_KANBAN);
-            int middle = lineEnd(body, start);
-            int end = lineEnd(body, middle + 1);
-            trails.write(body, start, middle + 1 - start);
-            bodies.add(new int[] {middle + 1, end});
-            start = end + 1;
+            expect(bodyBounds.size() < MAX_KANBAN_PER_BATCH);
+            int trailEnd = findLineEnd(body, start);
+            int bodyEnd = findLineEnd(body, trailEnd + 1);
+            trails.write(body, start, trailEnd + 1 - start);
+            bodyBounds.add(new int[] {trailEnd + 1, bodyEnd});
+            start = bodyEnd + 1;
         } while (start < body.length);
-        List<Located> kanban = new ArrayList<>(bodies.size());
+        List<IndexEntry> entries = new ArrayList<>(bodyBounds.size());
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), trails.toByteArray())) {
-            for (int[] bounds : bodies) {
+            for (int[] bounds : bodyBounds) {
                 TrailLine line = TrailLine.read(in);
-                kanban.add(new Located(line.key, line.trail(service, number), bounds[0], bounds[1]));
+                entries.add(new IndexEntry(line.routingKey, line.toTrail(service, number), bounds[0], bounds[1]));
             }
             expect(in.nextToken() == null);
         } catch (JacksonException e) {
-            throw new BadKanban("the batch is not valid JSON: " + JsonErrors.describe(e));
+            throw new InvalidKanbanException("the batch is not valid JSON: " + JsonErrors.describe(e));
         }
-        return kanban;
+        return entries;
     }
 
     /** The first of a kanban's two lines. Times are epoch microseconds. A member of the wrong type counts as absent. */
     private static final class TrailLine {
-        String key = "";
+        String routingKey = "";
         String id = "";
         String flow = "";
         String parent = "";
         String traceparent = "";
         long sent;
-        long entered;
-        long left;
+        long handlerStart;
+        long handlerEnd;
 
         static TrailLine read(JsonParser in) {
             TrailLine line = new TrailLine();
@@ -132,49 +132,49 @@ public final class LogBatch {
                 expect(in.nextToken().isScalarValue());
                 line.readField(name, in);
             }
-            expect(!line.key.isEmpty() && !line.id.isEmpty());
+            expect(!line.routingKey.isEmpty() && !line.id.isEmpty());
             return line;
         }
 
-        Trail trail(String service, int number) {
+        Trail toTrail(String service, int number) {
             return new Trail(
                     id,
                     flow.isEmpty() ? id : flow,
-                    TrailHeaders.parents(parent),
+                    TrailHeaders.parseParents(parent),
                     service,
                     number,
                     sent,
-                    entered,
-                    entered == 0 ? 0 : left,
+                    handlerStart,
+                    handlerStart == 0 ? 0 : handlerEnd,
                     traceparent);
         }
 
         private void readField(String name, JsonParser in) {
             switch (name) {
-                case "key" -> key = text(in);
-                case "id" -> id = text(in);
-                case "flow" -> flow = text(in);
-                case "parent" -> parent = text(in);
-                case "traceparent" -> traceparent = text(in);
-                case "sent" -> sent = time(in);
-                case "entered" -> entered = time(in);
-                case "left" -> left = time(in);
+                case "key" -> routingKey = readString(in);
+                case "id" -> id = readString(in);
+                case "flow" -> flow = readString(in);
+                case "parent" -> parent = readString(in);
+                case "traceparent" -> traceparent = readString(in);
+                case "sent" -> sent = readMicros(in);
+                case "entered" -> handlerStart = readMicros(in);
+                case "left" -> handlerEnd = readMicros(in);
                 default -> in.skipChildren();
             }
         }
 
-        private static String text(JsonParser in) {
+        private static String readString(JsonParser in) {
             return in.currentToken() == JsonToken.VALUE_STRING ? TrailHeaders.validOrEmpty(in.getString()) : "";
         }
 
-        private static long time(JsonParser in) {
+        private static long readMicros(JsonParser in) {
             return in.currentToken() == JsonToken.VALUE_NUMBER_INT
                     ? in.getLongValue()
-                    : TrailHeaders.number(in.getString());
+                    : TrailHeaders.toLong(in.getString());
         }
     }
 
-    private static int lineEnd(byte[] body, int from) {
+    private static int findLineEnd(byte[] body, int from) {
         int end = from;
         while (end < body.length && body[end] != '\n') {
             end++;
@@ -185,7 +185,7 @@ public final class LogBatch {
 
     private static void expect(boolean condition) {
         if (!condition) {
-            throw new BadKanban("the batch does not have two lines for each kanban: its key and id, and its body");
+            throw new InvalidKanbanException("the batch does not have two lines for each kanban: its key and id, and its body");
         }
     }
 }

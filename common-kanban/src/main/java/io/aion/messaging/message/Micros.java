@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 /** Converts to and from epoch microseconds, the time unit in AION's headers. */
 public final class Micros {
 
-    private static final long MILLION = 1_000_000;
+    private static final long MICROS_PER_SECOND = 1_000_000;
 
     private Micros() {}
 
@@ -18,7 +18,7 @@ public final class Micros {
 
     /** Converts an instant, truncating it to microseconds. */
     public static long of(Instant instant) {
-        return instant.getEpochSecond() * MILLION + instant.getNano() / 1_000;
+        return instant.getEpochSecond() * MICROS_PER_SECOND + instant.getNano() / 1_000;
     }
 
     /** Converts epoch microseconds to an instant. */

@@ -2,7 +2,7 @@ package io.aion.messaging.message;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Delivery;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.KanbanCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,12 +25,12 @@ public final class ReadingBatch {
     public static final String CONSUMER_TAG = "aion-batches";
 
     private static final String CONTENT_TYPE = LogBatch.CONTENT_TYPE + "+gzip";
-    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_UNPACKED_BYTES = 1 << 20;
 
     private ReadingBatch() {}
 
     /** Returns whether a message from a queue is a batch. */
-    public static boolean is(AMQP.BasicProperties properties) {
+    public static boolean isBatch(AMQP.BasicProperties properties) {
         return CONTENT_TYPE.equals(properties.getContentType());
     }
 
@@ -39,36 +39,36 @@ public final class ReadingBatch {
      * that it does not set itself. Returns any other message, or a damaged batch, unchanged.
      */
     public static List<Delivery> unpack(Delivery message) {
-        if (!is(message.getProperties())) {
+        if (!isBatch(message.getProperties())) {
             return List.of(message);
         }
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(message.getBody()))) {
-            byte[] lines = in.readNBytes(MAX_BYTES);
+            byte[] lines = in.readNBytes(MAX_UNPACKED_BYTES);
             // If bytes remain, the batch exceeds the size limit and counts as damaged.
             return in.read() >= 0
                     ? List.of(message)
-                    : LogBatch.locate(message.getProperties(), lines).stream()
-                            .map(kanban -> single(message, kanban, lines))
+                    : LogBatch.index(message.getProperties(), lines).stream()
+                            .map(kanban -> toSingleMessage(message, kanban, lines))
                             .toList();
-        } catch (IOException | BadKanban e) {
+        } catch (IOException | InvalidKanbanException e) {
             return List.of(message);
         }
     }
 
     /** Returns the number of kanban in these messages. */
-    public static int count(List<Delivery> messages) {
+    public static int countKanban(List<Delivery> messages) {
         return messages.stream().mapToInt(message -> unpack(message).size()).sum();
     }
 
-    private static Delivery single(Delivery batch, LogBatch.Located kanban, byte[] lines) {
-        AMQP.BasicProperties own = TrailHeaders.write(kanban.trail(), KanbanCodec.JSON);
-        Map<String, Object> headers = new HashMap<>(own.getHeaders());
+    private static Delivery toSingleMessage(Delivery batch, LogBatch.IndexEntry entry, byte[] lines) {
+        AMQP.BasicProperties properties = TrailHeaders.toProperties(entry.trail(), KanbanCodec.JSON_CONTENT_TYPE);
+        Map<String, Object> headers = new HashMap<>(properties.getHeaders());
         if (batch.getProperties().getHeaders() != null) {
             batch.getProperties().getHeaders().forEach(headers::putIfAbsent);
         }
         return new Delivery(
                 batch.getEnvelope(),
-                own.builder().headers(headers).build(),
-                Arrays.copyOfRange(lines, kanban.from(), kanban.to()));
+                properties.builder().headers(headers).build(),
+                Arrays.copyOfRange(lines, entry.bodyStart(), entry.bodyEnd()));
     }
 }

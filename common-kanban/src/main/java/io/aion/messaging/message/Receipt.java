@@ -2,7 +2,7 @@ package io.aion.messaging.message;
 
 import com.rabbitmq.client.AMQP;
 import io.aion.json.JsonErrors;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Trail;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -32,15 +32,15 @@ public final class Receipt {
     public static final String CONTENT_TYPE = "application/vnd.aion.receipt+json";
 
     /** The maximum number of kanban per receipt, which equals the largest prefetch. */
-    static final int MAX_KANBAN = 2_000;
+    static final int MAX_KANBAN_PER_RECEIPT = 2_000;
 
-    private static final int MAX_TEXT = 255;
+    private static final int MAX_STRING_LENGTH = 255;
     private static final int MAX_FIELDS = 8;
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(2)
-                    .maxStringLength(MAX_TEXT)
-                    .maxNameLength(MAX_TEXT)
+                    .maxStringLength(MAX_STRING_LENGTH)
+                    .maxNameLength(MAX_STRING_LENGTH)
                     .maxNumberLength(20)
                     .build())
             .build();
@@ -48,12 +48,12 @@ public final class Receipt {
     private Receipt() {}
 
     /** Encodes a receipt from the tracing data of each handler call. A trail's first parent is the handled kanban. */
-    public static byte[] write(List<Trail> handled) {
+    public static byte[] write(List<Trail> trails) {
         // 200 bytes per kanban is only an estimate for the initial capacity.
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(handled.size() * 200);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(trails.size() * 200);
         try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             out.writeStartArray();
-            for (Trail trail : handled) {
+            for (Trail trail : trails) {
                 out.writeStartObject();
                 out.writeStringProperty("id", trail.id());
                 out.writeStringProperty("flow", trail.flow());
@@ -74,64 +74,64 @@ public final class Receipt {
      * Decodes a receipt into one {@link Trail} (IDs and times) for each handled kanban. The service name, instance
      * number and send time are the same for all, and come from the message's properties.
      *
-     * @throws BadKanban if the receipt is malformed
+     * @throws InvalidKanbanException if the receipt is malformed
      */
     public static List<Trail> read(AMQP.BasicProperties properties, byte[] body) {
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         String service = properties.getAppId() == null ? "" : properties.getAppId();
-        int number = (int) TrailHeaders.number(headers.get(TrailHeaders.NUMBER));
-        long sent = TrailHeaders.number(headers.get(TrailHeaders.SENT));
+        int instanceNumber = (int) TrailHeaders.toLong(headers.get(TrailHeaders.INSTANCE_NUMBER));
+        long sentMicros = TrailHeaders.toLong(headers.get(TrailHeaders.SENT));
         List<Trail> trails = new ArrayList<>();
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), body)) {
             expect(in.nextToken() == JsonToken.START_ARRAY);
             while (in.nextToken() == JsonToken.START_OBJECT) {
-                expect(trails.size() < MAX_KANBAN);
-                trails.add(readTrail(in, service, number, sent));
+                expect(trails.size() < MAX_KANBAN_PER_RECEIPT);
+                trails.add(readTrail(in, service, instanceNumber, sentMicros));
             }
             expect(in.currentToken() == JsonToken.END_ARRAY && in.nextToken() == null);
         } catch (JacksonException e) {
-            throw new BadKanban("the receipt is not valid JSON: " + JsonErrors.describe(e));
+            throw new InvalidKanbanException("the receipt is not valid JSON: " + JsonErrors.describe(e));
         }
         return trails;
     }
 
-    private static Trail readTrail(JsonParser in, String service, int number, long sent) {
+    private static Trail readTrail(JsonParser in, String service, int instanceNumber, long sentMicros) {
         // The strings are id, flow, parent and traceparent. The times are the handler's start and end.
-        String[] texts = {"", "", "", ""};
+        String[] strings = {"", "", "", ""};
         long[] times = {0, 0};
-        int fields = 0;
+        int fieldCount = 0;
         for (String name = in.nextName(); name != null; name = in.nextName()) {
             JsonToken token = in.nextToken();
-            expect(token.isScalarValue() && ++fields <= MAX_FIELDS);
+            expect(token.isScalarValue() && ++fieldCount <= MAX_FIELDS);
             switch (name) {
-                case "id" -> texts[0] = text(in);
-                case "flow" -> texts[1] = text(in);
-                case "parent" -> texts[2] = text(in);
-                case "traceparent" -> texts[3] = text(in);
-                case "entered" -> times[0] = time(in);
-                case "left" -> times[1] = time(in);
+                case "id" -> strings[0] = readString(in);
+                case "flow" -> strings[1] = readString(in);
+                case "parent" -> strings[2] = readString(in);
+                case "traceparent" -> strings[3] = readString(in);
+                case "entered" -> times[0] = readMicros(in);
+                case "left" -> times[1] = readMicros(in);
                 default -> in.skipChildren();
             }
         }
         // The id and the parent are required. The flow defaults to the parent.
-        expect(!texts[0].isEmpty() && !texts[2].isEmpty());
-        String flow = texts[1].isEmpty() ? texts[2] : texts[1];
-        return new Trail(texts[0], flow, List.of(texts[2]), service, number, sent, times[0], times[1], texts[3]);
+        expect(!strings[0].isEmpty() && !strings[2].isEmpty());
+        String flow = strings[1].isEmpty() ? strings[2] : strings[1];
+        return new Trail(strings[0], flow, List.of(strings[2]), service, instanceNumber, sentMicros, times[0], times[1], strings[3]);
     }
 
-    private static String text(JsonParser in) {
+    private static String readString(JsonParser in) {
         expect(in.currentToken() == JsonToken.VALUE_STRING);
         return in.getString();
     }
 
-    private static long time(JsonParser in) {
+    private static long readMicros(JsonParser in) {
         expect(in.currentToken() == JsonToken.VALUE_NUMBER_INT);
         return in.getLongValue();
     }
 
     private static void expect(boolean condition) {
         if (!condition) {
-            throw new BadKanban(
+            throw new InvalidKanbanException(
                     "the receipt is not an array of handled kanban, each with id, flow, parent, entered, left");
         }
     }

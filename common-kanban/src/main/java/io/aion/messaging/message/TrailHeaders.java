@@ -19,7 +19,7 @@ public final class TrailHeaders {
     /** Holds the comma-separated IDs of the input kanban from which this kanban was derived. */
     public static final String PARENT = "aion-parent";
     /** Holds the sender's instance number. */
-    public static final String NUMBER = "aion-number";
+    public static final String INSTANCE_NUMBER = "aion-number";
 
     /** Holds the time at which the kanban was first published, in epoch microseconds. */
     public static final String SENT = "aion-sent";
@@ -30,55 +30,55 @@ public final class TrailHeaders {
 
     public static final String TRACEPARENT = "traceparent";
     /** Holds the unknown protobuf fields of a gRPC message, so that the next gRPC receiver gets them. */
-    public static final String UNKNOWN = "aion-unknown";
+    public static final String UNKNOWN_FIELDS = "aion-unknown";
 
     /** Holds the name of the timer in a timer call. */
     public static final String TIMER = "aion-timer";
     /** Marks a message that only advances the simulated time of a dry run. */
     public static final String TICK = "aion-tick";
 
-    /** The value of {@link #UNKNOWN} for a message without unknown fields. */
-    public static final byte[] NOTHING = {};
+    /** The value of {@link #UNKNOWN_FIELDS} for a message without unknown fields. */
+    public static final byte[] NO_UNKNOWN_FIELDS = {};
 
-    private static final int TRANSIENT = 1;
-    private static final int PERSISTENT = 2;
+    private static final int TRANSIENT_MODE = 1;
+    private static final int PERSISTENT_MODE = 2;
     /** The maximum length of an ID or name. A longer one from a third-party sender is ignored. */
-    private static final int MAX_TEXT = 255;
+    private static final int MAX_ID_LENGTH = 255;
 
     private TrailHeaders() {}
 
     /** Throws {@link KanbanRefused} if an id or name is too long for AMQP's properties. */
-    public static void check(Trail trail) {
-        checkText("id", trail.id());
-        checkText("flow", trail.flow());
-        checkText("service", trail.service());
+    public static void checkLengths(Trail trail) {
+        checkLength("id", trail.id());
+        checkLength("flow", trail.flow());
+        checkLength("service", trail.service());
     }
 
-    private static void checkText(String what, String text) {
+    private static void checkLength(String subject, String text) {
         // A char takes at most three bytes in UTF-8, so a short text need not be encoded.
-        if (text.length() > MAX_TEXT / 3 && text.getBytes(StandardCharsets.UTF_8).length > MAX_TEXT) {
+        if (text.length() > MAX_ID_LENGTH / 3 && text.getBytes(StandardCharsets.UTF_8).length > MAX_ID_LENGTH) {
             throw new KanbanRefused(
-                    "the " + what + " of the kanban has more than " + MAX_TEXT + " bytes, AMQP's limit");
+                    "the " + subject + " of the kanban has more than " + MAX_ID_LENGTH + " bytes, AMQP's limit");
         }
     }
 
     /** Returns the properties of a persistent message with this trail. */
-    public static AMQP.BasicProperties write(Trail trail, String contentType) {
-        return write(trail, contentType, NOTHING);
+    public static AMQP.BasicProperties toProperties(Trail trail, String contentType) {
+        return toProperties(trail, contentType, NO_UNKNOWN_FIELDS);
     }
 
-    /** Returns the properties of a persistent message, including {@link #UNKNOWN} unless that value is empty. */
-    public static AMQP.BasicProperties write(Trail trail, String contentType, byte[] unknown) {
-        return write(trail, contentType, unknown, PERSISTENT);
+    /** Returns the properties of a persistent message, including {@link #UNKNOWN_FIELDS} unless that value is empty. */
+    public static AMQP.BasicProperties toProperties(Trail trail, String contentType, byte[] unknownFields) {
+        return toProperties(trail, contentType, unknownFields, PERSISTENT_MODE);
     }
 
-    private static AMQP.BasicProperties write(Trail trail, String contentType, byte[] unknown, int deliveryMode) {
+    private static AMQP.BasicProperties toProperties(Trail trail, String contentType, byte[] unknownFields, int deliveryMode) {
         Map<String, Object> headers = new HashMap<>(8);
         if (!trail.parents().isEmpty()) {
             headers.put(PARENT, String.join(",", trail.parents()));
         }
         if (trail.number() != 0) {
-            headers.put(NUMBER, trail.number());
+            headers.put(INSTANCE_NUMBER, trail.number());
         }
         headers.put(SENT, trail.sent());
         if (trail.entered() != 0) {
@@ -88,8 +88,8 @@ public final class TrailHeaders {
         if (!trail.traceparent().isEmpty()) {
             headers.put(TRACEPARENT, trail.traceparent());
         }
-        if (unknown.length > 0) {
-            headers.put(UNKNOWN, unknown);
+        if (unknownFields.length > 0) {
+            headers.put(UNKNOWN_FIELDS, unknownFields);
         }
         return new AMQP.BasicProperties.Builder()
                 .contentType(contentType)
@@ -102,22 +102,22 @@ public final class TrailHeaders {
     }
 
     /** Returns the properties of a receipt or progress report. The send time is in epoch microseconds. */
-    public static AMQP.BasicProperties write(String service, int number, long sent, String contentType) {
+    public static AMQP.BasicProperties toProperties(String service, int instanceNumber, long sentMicros, String contentType) {
         return new AMQP.BasicProperties.Builder()
                 .contentType(contentType)
-                .deliveryMode(PERSISTENT)
+                .deliveryMode(PERSISTENT_MODE)
                 .appId(service)
-                .headers(Map.of(NUMBER, number, SENT, sent))
+                .headers(Map.of(INSTANCE_NUMBER, instanceNumber, SENT, sentMicros))
                 .build();
     }
 
     /** Returns the properties of a transient message with this trail. */
-    public static AMQP.BasicProperties writeTransient(Trail trail, String contentType) {
-        return write(trail, contentType, NOTHING, TRANSIENT);
+    public static AMQP.BasicProperties toTransientProperties(Trail trail, String contentType) {
+        return toProperties(trail, contentType, NO_UNKNOWN_FIELDS, TRANSIENT_MODE);
     }
 
     /** Returns a header as a string, or an empty string if it is absent. */
-    public static String text(AMQP.BasicProperties properties, String header) {
+    public static String stringValue(AMQP.BasicProperties properties, String header) {
         Map<String, Object> headers = properties.getHeaders();
         return headers == null ? "" : Objects.toString(headers.get(header), "");
     }
@@ -146,42 +146,42 @@ public final class TrailHeaders {
             Clock clock) {
         String id = validOrEmpty(messageId);
         if (id.isEmpty()) {
-            id = KanbanId.first(clock);
+            id = KanbanId.newFlowId(clock);
         }
         String flow = validOrEmpty(correlationId);
         return new Trail(
                 id,
                 flow.isEmpty() ? id : flow,
-                parents(headers.get(PARENT)),
+                parseParents(headers.get(PARENT)),
                 validOrEmpty(appId),
-                (int) number(headers.get(NUMBER)),
-                number(headers.get(SENT)),
-                number(headers.get(ENTERED)),
-                number(headers.get(LEFT)),
-                validOrEmpty(text(headers.get(TRACEPARENT))));
+                (int) toLong(headers.get(INSTANCE_NUMBER)),
+                toLong(headers.get(SENT)),
+                toLong(headers.get(ENTERED)),
+                toLong(headers.get(LEFT)),
+                validOrEmpty(stringValue(headers.get(TRACEPARENT))));
     }
 
     /** Returns the message ID, or null if it is missing or too long. */
-    public static @Nullable String id(AMQP.BasicProperties properties) {
+    public static @Nullable String messageId(AMQP.BasicProperties properties) {
         String id = validOrEmpty(properties.getMessageId());
         return id.isEmpty() ? null : id;
     }
 
     /** Returns the send time in epoch microseconds, or 0 if it is absent. */
-    public static long sent(AMQP.BasicProperties properties) {
+    public static long sentMicros(AMQP.BasicProperties properties) {
         return properties.getHeaders() == null
                 ? 0
-                : number(properties.getHeaders().get(SENT));
+                : toLong(properties.getHeaders().get(SENT));
     }
 
-    /** Returns the value of {@link #UNKNOWN}, or an empty array if it is absent or not binary. */
-    public static byte[] unknown(AMQP.BasicProperties properties) {
+    /** Returns the value of {@link #UNKNOWN_FIELDS}, or an empty array if it is absent or not binary. */
+    public static byte[] unknownFields(AMQP.BasicProperties properties) {
         Map<String, Object> headers = properties.getHeaders();
-        return headers != null && headers.get(UNKNOWN) instanceof byte[] bytes ? bytes : NOTHING;
+        return headers != null && headers.get(UNKNOWN_FIELDS) instanceof byte[] bytes ? bytes : NO_UNKNOWN_FIELDS;
     }
 
     /** Reads a header as a number or a numeric string. Returns 0 for anything else. */
-    static long number(@Nullable Object value) {
+    static long toLong(@Nullable Object value) {
         if (value instanceof Number number) {
             return number.longValue();
         }
@@ -196,8 +196,8 @@ public final class TrailHeaders {
     }
 
     /** Splits a comma-separated list of IDs, and keeps at most {@link Trail#MAX_PARENTS}. */
-    static List<String> parents(@Nullable Object value) {
-        String text = text(value);
+    static List<String> parseParents(@Nullable Object value) {
+        String text = stringValue(value);
         if (text.isEmpty()) {
             return List.of();
         }
@@ -213,12 +213,12 @@ public final class TrailHeaders {
         return parents;
     }
 
-    private static String text(@Nullable Object value) {
+    private static String stringValue(@Nullable Object value) {
         return value == null ? "" : value.toString();
     }
 
     /** Returns the text, or an empty string if the text is null or too long. */
     static String validOrEmpty(@Nullable String text) {
-        return text == null || text.length() > MAX_TEXT ? "" : text;
+        return text == null || text.length() > MAX_ID_LENGTH ? "" : text;
     }
 }

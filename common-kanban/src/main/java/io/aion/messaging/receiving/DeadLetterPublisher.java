@@ -10,7 +10,7 @@ import io.aion.messaging.connection.CloseReasons;
 import io.aion.messaging.connection.Spool;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.KanbanLogLine;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.threads.Threads;
 import io.aion.topology.Names;
@@ -34,13 +34,13 @@ import org.slf4j.LoggerFactory;
 final class DeadLetterPublisher {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterPublisher.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
 
     private final BrokerConnection readerConnection;
     private final String queue;
     private final Names.Instance instance;
-    private final Duration longestPause;
-    private final @Nullable Path folder;
+    private final Duration maxBackoff;
+    private final @Nullable Path oversizedBodyFolder;
     private final Clock clock;
     private final boolean ownsSender;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -52,7 +52,7 @@ final class DeadLetterPublisher {
      * The latch of the newest dead letter, which opens after that letter's first publish attempt. The next dead letter
      * waits for this latch, so that dead letters stay in order.
      */
-    private final AtomicReference<CountDownLatch> lastAttempt = new AtomicReference<>(new CountDownLatch(0));
+    private final AtomicReference<CountDownLatch> latestAttemptLatch = new AtomicReference<>(new CountDownLatch(0));
 
     private @Nullable KanbanSender sender;
 
@@ -73,27 +73,27 @@ final class DeadLetterPublisher {
         this.ownsSender = sender == null;
         this.queue = queue;
         this.instance = instance;
-        this.longestPause = settings.longestPause();
-        this.folder = settings.folder() == null ? null : settings.folder().resolve("dead");
+        this.maxBackoff = settings.longestPause();
+        this.oversizedBodyFolder = settings.folder() == null ? null : settings.folder().resolve("dead");
         this.clock = clock;
     }
 
     /** Publishes the message to the dead-letter queue on a new thread, and runs the callback after the confirm. */
-    void park(AMQP.BasicProperties properties, Spool.Body body, String reason, Runnable onConfirm) {
-        KanbanLogLine.about(LOG.atWarn(), properties)
+    void publishAsync(AMQP.BasicProperties properties, Spool.SpooledBody body, String reason, Runnable onConfirm) {
+        KanbanLogLine.withIds(LOG.atWarn(), properties)
                 .log(
                         "kanban {} of flow {} from {} is given up: {}",
                         properties.getMessageId(),
                         properties.getCorrelationId(),
                         queue,
                         reason);
-        DeadHeaders.Dead dead =
-                new DeadHeaders.Dead(reason, queue, instance.service(), instance.number(), clock.instant());
-        DeadMessage message = new DeadMessage(properties, body, dead, folder);
-        CountDownLatch tried = new CountDownLatch(1);
-        CountDownLatch previous = lastAttempt.getAndSet(tried);
+        DeadHeaders.FailureInfo failure =
+                new DeadHeaders.FailureInfo(reason, queue, instance.service(), instance.number(), clock.instant());
+        DeadMessage message = new DeadMessage(properties, body, failure, oversizedBodyFolder);
+        CountDownLatch firstAttemptDone = new CountDownLatch(1);
+        CountDownLatch previousAttemptDone = latestAttemptLatch.getAndSet(firstAttemptDone);
         Threads.start("park", () -> {
-            if (publishWithRetry(message, previous, tried)) {
+            if (publishWithRetry(message, previousAttemptDone, firstAttemptDone)) {
                 onConfirm.run();
             }
         });
@@ -101,22 +101,22 @@ final class DeadLetterPublisher {
 
     void close() {
         closed.countDown();
-        KanbanSender own = ownsSender ? existingSender() : null;
-        if (own != null) {
-            own.close();
+        KanbanSender ownedSender = ownsSender ? existingSender() : null;
+        if (ownedSender != null) {
+            ownedSender.close();
         }
     }
 
     /**
      * Publishes until RabbitMQ confirms. Returns false if this publisher is closed or interrupted first.
      *
-     * @param previous opens when the preceding dead letter has had its first attempt
-     * @param tried opened here after this message's first attempt
+     * @param previousAttemptDone opens when the preceding dead letter has had its first attempt
+     * @param firstAttemptDone opened here after this message's first attempt
      */
-    private boolean publishWithRetry(DeadMessage message, CountDownLatch previous, CountDownLatch tried) {
-        Backoff backoff = new Backoff(FIRST_PAUSE, longestPause, 2);
+    private boolean publishWithRetry(DeadMessage message, CountDownLatch previousAttemptDone, CountDownLatch firstAttemptDone) {
+        Backoff backoff = new Backoff(INITIAL_BACKOFF, maxBackoff, 2);
         try {
-            previous.await();
+            previousAttemptDone.await();
             while (closed.getCount() > 0) {
                 try {
                     if (tryPublish(message)) {
@@ -127,7 +127,7 @@ final class DeadLetterPublisher {
                 } catch (ExecutionException | IOException | RuntimeException | Error e) {
                     Throwable cause = e.getCause() == null ? e : e.getCause();
                     AMQP.BasicProperties properties = message.properties();
-                    KanbanLogLine.about(LOG.atWarn(), properties)
+                    KanbanLogLine.withIds(LOG.atWarn(), properties)
                             .log(
                                     "can't park kanban {} of flow {} yet, it stays in {}: {}",
                                     properties.getMessageId(),
@@ -135,7 +135,7 @@ final class DeadLetterPublisher {
                                     queue,
                                     cause.getMessage());
                 }
-                tried.countDown();
+                firstAttemptDone.countDown();
                 if (closed.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
                     return false;
                 }
@@ -143,7 +143,7 @@ final class DeadLetterPublisher {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            tried.countDown();
+            firstAttemptDone.countDown();
         }
         return false;
     }
@@ -155,12 +155,12 @@ final class DeadLetterPublisher {
     private boolean tryPublish(DeadMessage message) throws InterruptedException, ExecutionException, IOException {
         publishLock.lockInterruptibly();
         try {
-            sender().forward(Target.dead(queue), message.properties(), message.body())
+            getOrOpenSender().forward(PublishTarget.forDeadLetters(queue), message.properties(), message.body())
                     .get();
             return true;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof KanbanRefused refused
-                    && CloseReasons.isAboutSize(String.valueOf(refused.getMessage()))
+                    && CloseReasons.isMessageTooLarge(String.valueOf(refused.getMessage()))
                     && message.moveBodyToFile()) {
                 return false;
             }
@@ -170,7 +170,7 @@ final class DeadLetterPublisher {
         }
     }
 
-    private synchronized KanbanSender sender() {
+    private synchronized KanbanSender getOrOpenSender() {
         if (sender == null) {
             // Do not wait for confirms at close. The reader's channel is already closed by then, so RabbitMQ redelivers
             // the kanban anyway.

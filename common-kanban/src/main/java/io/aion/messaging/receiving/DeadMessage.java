@@ -22,28 +22,28 @@ import org.jspecify.annotations.Nullable;
 final class DeadMessage {
 
     private final @Nullable Path folder;
-    private final DeadHeaders.Dead dead;
+    private final DeadHeaders.FailureInfo failure;
     private AMQP.BasicProperties properties;
-    private Spool.Body body;
+    private Spool.SpooledBody body;
     /** The text that is appended to the reason to name the body's file; empty until the body is moved. */
-    private String note = "";
+    private String reasonSuffix = "";
 
     /**
      * Creates a dead letter.
      *
      * @param folder the folder for an oversized body, created on demand; null for none
      */
-    DeadMessage(AMQP.BasicProperties properties, Spool.Body body, DeadHeaders.Dead dead, @Nullable Path folder) {
+    DeadMessage(AMQP.BasicProperties properties, Spool.SpooledBody body, DeadHeaders.FailureInfo failure, @Nullable Path folder) {
         this.properties = properties;
         this.body = body;
-        this.dead = dead;
+        this.failure = failure;
         this.folder = folder;
     }
 
     AMQP.BasicProperties properties() {
-        String reason = DeadHeaders.reason(dead.reason(), note);
-        return DeadHeaders.of(
-                properties, new DeadHeaders.Dead(reason, dead.queue(), dead.service(), dead.number(), dead.at()));
+        String reason = DeadHeaders.joinReason(failure.reason(), reasonSuffix);
+        return DeadHeaders.toDeadLetterProperties(
+                properties, new DeadHeaders.FailureInfo(reason, failure.queue(), failure.service(), failure.number(), failure.at()));
     }
 
     byte[] body() {
@@ -57,23 +57,23 @@ final class DeadMessage {
      * @throws IOException if the file can't be written
      */
     boolean moveBodyToFile() throws IOException {
-        if (folder == null || !note.isEmpty()) {
+        if (folder == null || !reasonSuffix.isEmpty()) {
             return false;
         }
-        String id = TrailHeaders.id(properties);
+        String id = TrailHeaders.messageId(properties);
         // Hash the ID, because third-party IDs may contain characters that are invalid in a file name.
-        Path file = folder.resolve(id == null ? UUID.randomUUID().toString() : KanbanId.derived(id, "", 0, 0));
+        Path file = folder.resolve(id == null ? UUID.randomUUID().toString() : KanbanId.derive(id, "", 0, 0));
         Files.createDirectories(folder);
-        byte[] large = body.bytes();
-        Files.write(file, large);
-        note = "; RabbitMQ takes no body of " + large.length + " bytes, it is in the file " + file;
-        Kanban pointer = Kanban.empty().withFiles("", List.of(file.toString()));
+        byte[] bodyBytes = body.bytes();
+        Files.write(file, bodyBytes);
+        reasonSuffix = "; RabbitMQ takes no body of " + bodyBytes.length + " bytes, it is in the file " + file;
+        Kanban fileKanban = Kanban.empty().withFiles("", List.of(file.toString()));
         properties = properties
                 .builder()
-                .contentType(KanbanCodec.JSON)
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .contentEncoding(null)
                 .build();
-        body = () -> KanbanCodec.toJson(pointer, KanbanLimits.STANDARD);
+        body = () -> KanbanCodec.toJson(fileKanban, KanbanLimits.STANDARD);
         return true;
     }
 }

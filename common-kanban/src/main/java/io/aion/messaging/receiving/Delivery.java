@@ -6,7 +6,7 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.message.TrailHeaders;
 
 /**
- * A kanban from a {@link KanbanReader}. Settle it with {@link #handled()} or {@link #park}, from any thread and in any
+ * A kanban from a {@link KanbanReader}. Settle it with {@link #acknowledge()} or {@link #deadLetter}, from any thread and in any
  * order. A second settlement has no effect. When the reader closes or loses its connection, unsettled kanban return to
  * the head of their queue, in order.
  *
@@ -22,27 +22,27 @@ public interface Delivery {
     Trail trail();
 
     /** Returns whether the sender set an ID. If not, {@link #trail()} has a new ID on each delivery. */
-    default boolean named() {
-        return TrailHeaders.id(properties()) != null;
+    default boolean hasMessageId() {
+        return TrailHeaders.messageId(properties()) != null;
     }
 
     /**
      * Returns whether the body is third-party data instead of a kanban. Such a body appears in the metadata, and
      * unchanged in {@link #body()}.
      */
-    boolean foreign();
+    boolean isForeign();
 
     /** Returns whether this is a redelivery, which may have been handled before. */
-    boolean repeated();
+    boolean isRedelivered();
 
     /** Returns the number of the target instance, from 1, or 0 if it is unknown. */
-    int number();
+    int instanceNumber();
 
     /**
      * Returns the unknown protobuf fields of a kanban that was sent over gRPC, usually none. The array is not a copy.
      */
-    default byte[] unknown() {
-        return TrailHeaders.unknown(properties());
+    default byte[] unknownFields() {
+        return TrailHeaders.unknownFields(properties());
     }
 
     /** Returns the raw body, which must not be modified. */
@@ -52,11 +52,11 @@ public interface Delivery {
     AMQP.BasicProperties properties();
 
     /** Acknowledges the kanban, and remembers its ID to drop duplicates. Call this once its outputs are confirmed. */
-    void handled();
+    void acknowledge();
 
     /** Publishes the kanban to the dead-letter queue with the reason, and acknowledges it after the confirm. */
-    void park(String reason);
+    void deadLetter(String reason);
 
     /** Returns the kanban to its queue. A closing reader no longer waits for it. */
-    void giveBack();
+    void requeue();
 }

@@ -3,7 +3,7 @@ package io.aion.messaging.receiving;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 public final class KanbanReader implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KanbanReader.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
 
     private final BrokerConnection connection;
     private final boolean ownsConnection;
@@ -63,7 +63,7 @@ public final class KanbanReader implements AutoCloseable {
     private final ReceiveWindow window;
     private final AtomicBoolean closing = new AtomicBoolean();
     /** The number of received batches with kanban that the consumer has not seen yet. */
-    private final AtomicInteger packedBatches = new AtomicInteger();
+    private final AtomicInteger pendingBatchCount = new AtomicInteger();
 
     private final ChannelRecovery recovery;
 
@@ -71,32 +71,32 @@ public final class KanbanReader implements AutoCloseable {
      * Marks a consumer that queues its deliveries for later. The reader does not decode large bodies in advance for
      * such a consumer: a delivery references its decoded kanban only weakly, and would lose it while waiting.
      *
-     * <p>{@link Delivery#kanban()} decodes a large body on demand, and may throw {@link BadKanban}. For a large body,
-     * {@link Delivery#foreign()} is always false.
+     * <p>{@link Delivery#kanban()} decodes a large body on demand, and may throw {@link InvalidKanbanException}. For a large body,
+     * {@link Delivery#isForeign()} is always false.
      */
-    public interface Deferring extends Consumer<QueueDelivery> {
+    public interface DeferringConsumer extends Consumer<QueueDelivery> {
         /** The body size in bytes from which decoding is deferred. */
-        int LARGE = 64 << 10;
+        int LARGE_BODY_BYTES = 64 << 10;
     }
 
     private KanbanReader(
             BrokerConnection connection,
-            boolean owns,
-            @Nullable KanbanSender deadSender,
+            boolean ownsConnection,
+            @Nullable KanbanSender deadLetterSender,
             String queue,
             ReaderSettings settings,
             Consumer<? super QueueDelivery> consumer,
             Clock clock) {
         this.connection = connection;
-        this.ownsConnection = owns;
+        this.ownsConnection = ownsConnection;
         this.queue = queue;
         this.settings = settings;
         this.consumer = consumer;
         this.clock = clock;
         instance = instanceOf(queue, settings);
-        deadLetters = new DeadLetterPublisher(connection, deadSender, queue, instance, settings, clock);
+        deadLetters = new DeadLetterPublisher(connection, deadLetterSender, queue, instance, settings, clock);
         window = new ReceiveWindow(settings.remembered());
-        Backoff backoff = new Backoff(FIRST_PAUSE, settings.longestPause(), 2);
+        Backoff backoff = new Backoff(INITIAL_BACKOFF, settings.longestPause(), 2);
         recovery = ChannelRecovery.start("kanban-reader-" + queue, connection, backoff, new QueueSubscriber());
     }
 
@@ -115,27 +115,27 @@ public final class KanbanReader implements AutoCloseable {
     /**
      * Starts consuming on a shared connection.
      *
-     * @param deadSender publishes to {@code dead}, and should wait for missing exchanges. With null, the reader opens its
+     * @param deadLetterSender publishes to {@code dead}, and should wait for missing exchanges. With null, the reader opens its
      *     own sender on demand
      */
     public static KanbanReader open(
             BrokerConnection connection,
-            @Nullable KanbanSender deadSender,
+            @Nullable KanbanSender deadLetterSender,
             String queue,
             ReaderSettings settings,
             Consumer<? super QueueDelivery> consumer,
             Clock clock) {
-        return new KanbanReader(connection, false, deadSender, queue, settings, consumer, clock);
+        return new KanbanReader(connection, false, deadLetterSender, queue, settings, consumer, clock);
     }
 
     /**
      * Publishes a message that came from no queue to the dead-letter queue. The future completes with RabbitMQ's
      * confirm. It never completes if the reader closes first.
      */
-    public CompletableFuture<Void> park(AMQP.BasicProperties properties, byte[] body, String reason) {
-        CompletableFuture<Void> parked = new CompletableFuture<>();
-        deadLetters.park(properties, () -> body, reason, () -> parked.complete(null));
-        return parked;
+    public CompletableFuture<Void> deadLetter(AMQP.BasicProperties properties, byte[] body, String reason) {
+        CompletableFuture<Void> confirmed = new CompletableFuture<>();
+        deadLetters.publishAsync(properties, () -> body, reason, () -> confirmed.complete(null));
+        return confirmed;
     }
 
     /** Returns the counters since the reader was opened. */
@@ -145,7 +145,7 @@ public final class KanbanReader implements AutoCloseable {
 
     /** Returns whether a received batch has kanban that the consumer has not seen yet. */
     public boolean isUnpacking() {
-        return packedBatches.get() > 0;
+        return pendingBatchCount.get() > 0;
     }
 
     /** Returns whether the queue is currently being consumed. */
@@ -171,13 +171,13 @@ public final class KanbanReader implements AutoCloseable {
      * Creates an empty delivery that comes from no queue, such as a timer call. It can be dead-lettered, but is never
      * acknowledged.
      */
-    public QueueDelivery local(AMQP.BasicProperties properties, boolean repeated) {
+    public QueueDelivery createLocalDelivery(AMQP.BasicProperties properties, boolean isRedelivered) {
         return new QueueDelivery(
                 new ReceiveWindow(0),
                 deadLetters,
-                new WindowSlot(TrailHeaders.id(properties), null, repeated, false, () -> new byte[] {'{', '}'}),
-                addressedHere(Kanban.empty()),
-                bytes -> addressedHere(Kanban.empty()),
+                new WindowSlot(TrailHeaders.messageId(properties), null, isRedelivered, false, () -> new byte[] {'{', '}'}),
+                withLocalAddress(Kanban.empty()),
+                bytes -> withLocalAddress(Kanban.empty()),
                 TrailHeaders.read(properties, clock),
                 instance.number(),
                 properties);
@@ -202,37 +202,37 @@ public final class KanbanReader implements AutoCloseable {
     /**
      * Stops, waits until all deliveries are settled, and closes the channel.
      *
-     * @param limit the maximum wait, after which unsettled kanban are redelivered to the next reader
+     * @param timeout the maximum wait, after which unsettled kanban are redelivered to the next reader
      */
-    public void close(Duration limit) {
-        close(limit, QueueSubscription::close);
+    public void close(Duration timeout) {
+        close(timeout, QueueSubscription::close);
     }
 
     /**
      * Closes without waiting. Use this method for a reader on a shared connection: {@link #close} aborts the connection
      * if RabbitMQ responds slowly, which would cause redeliveries for all other readers.
      */
-    public void abandon() {
-        close(Duration.ZERO, QueueSubscription::abandon);
+    public void closeAsync() {
+        close(Duration.ZERO, QueueSubscription::closeAsync);
     }
 
     /**
-     * Closes like {@link #abandon}, but waits until RabbitMQ has requeued the unsettled kanban. The wait ends after 10
+     * Closes like {@link #closeAsync}, but waits until RabbitMQ has requeued the unsettled kanban. The wait ends after 10
      * s or on an interrupt.
      */
-    public void leave() {
-        close(Duration.ZERO, QueueSubscription::abandonAndWait);
+    public void closeAndAwaitRequeue() {
+        close(Duration.ZERO, QueueSubscription::closeAndWait);
     }
 
-    private void close(Duration limit, Consumer<QueueSubscription> closer) {
+    private void close(Duration timeout, Consumer<QueueSubscription> closer) {
         window.beginClosing();
         if (!closing.compareAndSet(false, true)) {
             return;
         }
-        QueueSubscription last = window.finishClosing(limit);
+        QueueSubscription subscription = window.finishClosing(timeout);
         recovery.stop();
-        if (last != null) {
-            closer.accept(last);
+        if (subscription != null) {
+            closer.accept(subscription);
         }
         deadLetters.close();
         if (ownsConnection) {
@@ -242,23 +242,23 @@ public final class KanbanReader implements AutoCloseable {
 
     /** Returns the consuming instance from the settings, or else from the queue name. */
     static Names.Instance instanceOf(String queue, ReaderSettings settings) {
-        Names.Instance named = Names.instanceOf(queue);
+        Names.Instance fromQueueName = Names.instanceOf(queue);
         return new Names.Instance(
-                settings.service().isEmpty() ? named.service() : settings.service(),
-                settings.number() == 0 ? named.number() : settings.number());
+                settings.service().isEmpty() ? fromQueueName.service() : settings.service(),
+                settings.number() == 0 ? fromQueueName.number() : settings.number());
     }
 
     /** Receives each kanban of a message, which holds either one kanban or a batch of machine readings. */
-    private void receive(QueueSubscription from, Envelope envelope, AMQP.BasicProperties properties, Spool.Body body) {
-        if (!ReadingBatch.is(properties)) {
-            receiveKanban(from, from.tag(envelope, 1), properties, body, -1);
+    private void receive(QueueSubscription source, Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body) {
+        if (!ReadingBatch.isBatch(properties)) {
+            receiveKanban(source, source.newTag(envelope, 1), properties, body, -1);
             return;
         }
-        var batch = ReadingBatch.unpack(new com.rabbitmq.client.Delivery(envelope, properties, body.take()));
-        DeliveryTag tag = from.tag(envelope, batch.size());
+        var batch = ReadingBatch.unpack(new com.rabbitmq.client.Delivery(envelope, properties, body.readAndRelease()));
+        DeliveryTag tag = source.newTag(envelope, batch.size());
         for (int index = 0; index < batch.size(); index++) {
             var kanban = batch.get(index);
-            receiveKanban(from, tag, kanban.getProperties(), kanban::getBody, index);
+            receiveKanban(source, tag, kanban.getProperties(), kanban::getBody, index);
         }
     }
 
@@ -268,60 +268,60 @@ public final class KanbanReader implements AutoCloseable {
      * @param batchIndex the kanban's position in its batch, or -1 if it came alone
      */
     private void receiveKanban(
-            QueueSubscription from, DeliveryTag tag, AMQP.BasicProperties properties, Spool.Body body, int batchIndex) {
+            QueueSubscription source, DeliveryTag tag, AMQP.BasicProperties properties, Spool.SpooledBody body, int batchIndex) {
         // A message is still a batch here only if it could not be unpacked.
-        String fault = ReadingBatch.is(properties) ? "it is a damaged batch of readings" : "";
-        KanbanCodec.Decoded decoded = null;
+        String errorReason = ReadingBatch.isBatch(properties) ? "it is a damaged batch of readings" : "";
+        KanbanCodec.DecodedBody decoded = null;
         try {
-            if (!(consumer instanceof Deferring) || body.size() < Deferring.LARGE) {
+            if (!(consumer instanceof DeferringConsumer) || body.size() < DeferringConsumer.LARGE_BODY_BYTES) {
                 decoded = body.decode(bytes -> decode(properties, bytes));
             }
-        } catch (BadKanban e) {
-            fault = e.reason();
+        } catch (InvalidKanbanException e) {
+            errorReason = e.reason();
             // Continue with a placeholder that is marked as foreign (not a kanban), so that the message can be
             // dead-lettered.
-            decoded = new KanbanCodec.Decoded(Kanban.empty(), true);
+            decoded = new KanbanCodec.DecodedBody(Kanban.empty(), true);
         }
 
         Trail trail = TrailHeaders.read(properties, clock);
         WindowSlot slot = new WindowSlot(
-                TrailHeaders.id(properties), tag, tag.redelivered(), decoded != null && decoded.foreign(), body);
+                TrailHeaders.messageId(properties), tag, tag.redelivered(), decoded != null && decoded.foreign(), body);
         slot.batchIndex = batchIndex;
         QueueDelivery delivery = new QueueDelivery(
                 window,
                 deadLetters,
                 slot,
-                decoded == null ? null : addressedHere(decoded.kanban()),
-                bytes -> addressedHere(decode(properties, bytes).kanban()),
+                decoded == null ? null : withLocalAddress(decoded.kanban()),
+                bytes -> withLocalAddress(decode(properties, bytes).kanban()),
                 trail,
                 instance.number(),
                 properties);
-        Admission admission = window.admit(from, slot);
+        Admission admission = window.admit(source, slot);
         if (admission != Admission.NEW) {
             body.release();
         }
         switch (admission) {
             case NEW -> {
-                if (fault.isEmpty()) {
+                if (errorReason.isEmpty()) {
                     callConsumer(delivery);
                 } else {
-                    delivery.park(fault);
+                    delivery.deadLetter(errorReason);
                 }
             }
-            case HANDLED -> from.acknowledge(List.of(tag), null);
+            case HANDLED -> source.acknowledge(List.of(tag), null);
             // A duplicate of an unsettled kanban is acknowledged together with that kanban.
-            case COPY -> KanbanLogLine.about(LOG.atDebug(), trail).log("another copy of it");
+            case COPY -> KanbanLogLine.withIds(LOG.atDebug(), trail).log("another copy of it");
             // The reader is closing or its channel was replaced, so RabbitMQ will redeliver the kanban.
-            case IGNORED -> KanbanLogLine.about(LOG.atDebug(), trail).log("not taken any more");
+            case IGNORED -> KanbanLogLine.withIds(LOG.atDebug(), trail).log("not taken any more");
         }
     }
 
-    private KanbanCodec.Decoded decode(AMQP.BasicProperties properties, byte[] body) {
+    private KanbanCodec.DecodedBody decode(AMQP.BasicProperties properties, byte[] body) {
         return KanbanCodec.decode(properties.getContentType(), body, settings.limits());
     }
 
     /** Overwrites {@code processNumber} and {@code nextDeviceName} with this reader's values. */
-    private Kanban addressedHere(Kanban kanban) {
+    private Kanban withLocalAddress(Kanban kanban) {
         Kanban numbered = instance.number() == 0 ? kanban : kanban.withProcessNumber(instance.number());
         return settings.deviceName().isEmpty() ? numbered : numbered.withNextDeviceName(settings.deviceName());
     }
@@ -331,39 +331,39 @@ public final class KanbanReader implements AutoCloseable {
         try {
             consumer.accept(delivery);
         } catch (RuntimeException e) {
-            KanbanLogLine.about(LOG.atError(), trail)
+            KanbanLogLine.withIds(LOG.atError(), trail)
                     .setCause(e)
                     .log("the receiver of {} failed on kanban {} of flow {}", queue, trail.id(), trail.flow());
-            delivery.park("the receiver failed: " + e);
+            delivery.deadLetter("the receiver failed: " + e);
         } catch (Error e) {
             // An error, such as a full heap, is not the kanban's fault, so requeue it. An unsettled kanban would block
             // the queue.
-            delivery.giveBack();
-            KanbanLogLine.about(LOG.atError(), trail)
+            delivery.requeue();
+            KanbanLogLine.withIds(LOG.atError(), trail)
                     .log("the receiver of {} failed, and the kanban comes again: {}", queue, e.toString());
         }
     }
 
     /** Subscribes on each new channel. */
-    private final class QueueSubscriber implements ChannelRecovery.User {
+    private final class QueueSubscriber implements ChannelRecovery.ChannelUser {
 
         /** The last logged reason why the queue can't be read; empty while it can. */
         private String loggedReason = "";
 
         @Override
-        public boolean use(Channel channel, long epoch) throws IOException, InterruptedException {
+        public boolean useChannel(Channel channel, long epoch) throws IOException, InterruptedException {
             QueueSubscription subscription =
                     new QueueSubscription(channel, epoch, queue, settings, new DeliveryListener());
-            if (!window.opened(subscription)) {
-                subscription.abandon();
+            if (!window.trySetSubscription(subscription)) {
+                subscription.closeAsync();
                 return false;
             }
             channel.addShutdownListener(cause -> {
-                window.lost(subscription);
-                LOG.debug("the channel of queue {} has closed: {}", queue, CloseReasons.reason(cause));
+                window.onSubscriptionLost(subscription);
+                LOG.debug("the channel of queue {} has closed: {}", queue, CloseReasons.describe(cause));
             });
             subscription.start();
-            window.subscribed(subscription);
+            window.onSubscribed(subscription);
             if (!loggedReason.isEmpty()) {
                 LOG.info("reading queue {}", queue);
             }
@@ -373,7 +373,7 @@ public final class KanbanReader implements AutoCloseable {
         }
 
         @Override
-        public void unusable(String reason) {
+        public void onChannelFailure(String reason) {
             if (!reason.equals(loggedReason)) {
                 loggedReason = reason;
                 LOG.warn(
@@ -386,38 +386,38 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /** Takes the deliveries of one channel. */
-    private final class DeliveryListener implements QueueSubscription.Listener {
+    private final class DeliveryListener implements QueueSubscription.SubscriptionListener {
         private final Executor executor = connection.newConsumerExecutor();
 
         @Override
-        public void delivered(
-                QueueSubscription from, Envelope envelope, AMQP.BasicProperties properties, byte[] bytes) {
-            Spool.Body body = connection.spool().keep(bytes);
-            int batches = ReadingBatch.is(properties) ? 1 : 0;
-            packedBatches.addAndGet(batches);
+        public void onDelivery(
+                QueueSubscription source, Envelope envelope, AMQP.BasicProperties properties, byte[] bytes) {
+            Spool.SpooledBody body = connection.spool().store(bytes);
+            int batchCount = ReadingBatch.isBatch(properties) ? 1 : 0;
+            pendingBatchCount.addAndGet(batchCount);
             executor.execute(() -> {
                 try {
-                    receive(from, envelope, properties, body);
+                    receive(source, envelope, properties, body);
                 } catch (RuntimeException | Error e) {
                     body.abandon();
-                    window.lost(from);
-                    from.abandon();
+                    window.onSubscriptionLost(source);
+                    source.closeAsync();
                     LOG.error("a kanban of {} could not be received, and comes again: {}", queue, e.toString());
                 } finally {
-                    packedBatches.addAndGet(-batches);
+                    pendingBatchCount.addAndGet(-batchCount);
                 }
             });
         }
 
         @Override
-        public void acknowledged(int count) {
-            window.acknowledged(count);
+        public void onAcksWritten(int count) {
+            window.onAcksWritten(count);
         }
 
         @Override
-        public void cancelled(QueueSubscription subscription) {
+        public void onCancelled(QueueSubscription subscription) {
             LOG.warn("queue {} is gone; waiting until it is there again", queue);
-            subscription.abandon();
+            subscription.closeAsync();
         }
     }
 }

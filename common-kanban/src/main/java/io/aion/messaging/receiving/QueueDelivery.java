@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A received kanban, which its consumer must settle with {@link #handled}, {@link #park} or {@link #giveBack}. The
+ * A received kanban, which its consumer must settle with {@link #acknowledge}, {@link #deadLetter} or {@link #requeue}. The
  * {@link ReceiveWindow} tracks the kanban until then.
  */
 public final class QueueDelivery implements Delivery {
@@ -19,7 +19,7 @@ public final class QueueDelivery implements Delivery {
     private final WindowSlot slot;
     private final Function<byte[], Kanban> decoder;
     private final Trail trail;
-    private final int number;
+    private final int instanceNumber;
     private final AMQP.BasicProperties properties;
 
     /**
@@ -38,20 +38,20 @@ public final class QueueDelivery implements Delivery {
             @Nullable Kanban kanban,
             Function<byte[], Kanban> decoder,
             Trail trail,
-            int number,
+            int instanceNumber,
             AMQP.BasicProperties properties) {
         this.window = window;
         this.deadLetters = deadLetters;
         this.slot = slot;
         this.decoder = decoder;
         this.trail = trail;
-        this.number = number;
+        this.instanceNumber = instanceNumber;
         this.properties = properties;
         decoded = new WeakReference<>(kanban);
     }
 
     @Override
-    public void handled() {
+    public void acknowledge() {
         Runnable callback = beforeAck;
         if (callback != null) {
             callback.run();
@@ -60,8 +60,8 @@ public final class QueueDelivery implements Delivery {
     }
 
     /** Frees the memory of a handled kanban now, and returns the action that acknowledges it. Run that action once. */
-    public Runnable release() {
-        return window.release(slot, true, afterAck);
+    public Runnable releaseAndDeferAck() {
+        return window.releaseAndDeferAck(slot, true, afterAck);
     }
 
     /** Returns the kanban's position in its {@link io.aion.messaging.message.ReadingBatch}, or -1 if it came alone. */
@@ -70,24 +70,24 @@ public final class QueueDelivery implements Delivery {
     }
 
     @Override
-    public void park(String reason) {
-        window.markParking(slot);
-        deadLetters.park(properties, slot.body, reason, () -> window.settle(slot, false, null));
+    public void deadLetter(String reason) {
+        window.markDeadLettering(slot);
+        deadLetters.publishAsync(properties, slot.body, reason, () -> window.settle(slot, false, null));
     }
 
     @Override
-    public void giveBack() {
-        window.giveBack(slot);
+    public void requeue() {
+        window.requeue(slot);
     }
 
     /** Waits until the kanban is acknowledged or requeued, its dead-lettering has started, or its reader stops. */
-    public void awaitDone() {
-        window.awaitDone(slot);
+    public void awaitSettled() {
+        window.awaitSettled(slot);
     }
 
-    /** Returns whether the delivery comes from no queue, see {@link KanbanReader#local}. */
+    /** Returns whether the delivery comes from no queue, see {@link KanbanReader#createLocalDelivery}. */
     public boolean isLocal() {
-        return slot.local;
+        return slot.isLocal;
     }
 
     /** Returns the size of the body in bytes, without loading a body that is buffered on disk. */
@@ -95,13 +95,13 @@ public final class QueueDelivery implements Delivery {
         return slot.body.size();
     }
 
-    /** Sets a callback that {@link #handled()} runs before it acknowledges. */
-    public void whenHandled(Runnable callback) {
+    /** Sets a callback that {@link #acknowledge()} runs before it acknowledges. */
+    public void setBeforeAck(Runnable callback) {
         beforeAck = callback;
     }
 
-    /** Sets a callback that runs after the acknowledgement is written. Call this before {@link #handled()}. */
-    public void whenAcknowledged(Runnable callback) {
+    /** Sets a callback that runs after the acknowledgement is written. Call this before {@link #acknowledge()}. */
+    public void setAfterAck(Runnable callback) {
         afterAck = callback;
     }
 
@@ -121,18 +121,18 @@ public final class QueueDelivery implements Delivery {
     }
 
     @Override
-    public boolean foreign() {
-        return slot.foreign;
+    public boolean isForeign() {
+        return slot.isForeign;
     }
 
     @Override
-    public boolean repeated() {
+    public boolean isRedelivered() {
         return slot.redelivered;
     }
 
     @Override
-    public int number() {
-        return number;
+    public int instanceNumber() {
+        return instanceNumber;
     }
 
     @Override

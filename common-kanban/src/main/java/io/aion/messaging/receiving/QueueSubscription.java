@@ -29,42 +29,42 @@ final class QueueSubscription {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueSubscription.class);
     /** The time after which the RabbitMQ client stops waiting for a channel to close. */
-    private static final long CLOSE_MILLIS = 10_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 10_000;
 
     /** Receives the events of a subscription. */
-    interface Listener {
-        void delivered(QueueSubscription from, Envelope envelope, AMQP.BasicProperties properties, byte[] body);
+    interface SubscriptionListener {
+        void onDelivery(QueueSubscription source, Envelope envelope, AMQP.BasicProperties properties, byte[] body);
 
         /** Reports how many calls of {@link QueueSubscription#acknowledge} have been written. */
-        void acknowledged(int count);
+        void onAcksWritten(int count);
 
         /** Called when RabbitMQ has cancelled the consumer because the queue was deleted. */
-        void cancelled(QueueSubscription subscription);
+        void onCancelled(QueueSubscription subscription);
     }
 
     /**
      * A delivery tag. It is valid only on the channel that delivered the message.
      *
      * @param epoch the serial number of that channel
-     * @param unsettled how many of the message's kanban must still be settled before it is acknowledged. A batch
+     * @param unsettledCount how many of the message's kanban must still be settled before it is acknowledged. A batch
      *     message holds several kanban
      */
-    record DeliveryTag(long epoch, long number, boolean redelivered, AtomicInteger unsettled) {}
+    record DeliveryTag(long epoch, long number, boolean redelivered, AtomicInteger unsettledCount) {}
 
     private final Channel channel;
     private final long epoch;
     private final String queue;
     private final int maxPrefetch;
-    private final Listener listener;
+    private final SubscriptionListener listener;
     /** A single instance, so that an {@link AckBatch} runs it only once. */
-    private final Runnable flush = this::flush;
+    private final Runnable flushTask = this::flush;
     /** Also serves as the lock for the next two fields. */
-    private final PendingAcks acks = new PendingAcks();
+    private final PendingAcks pendingAcks = new PendingAcks();
 
-    private final List<Runnable> afterFlush = new ArrayList<>(0);
-    private int unflushedCalls;
+    private final List<Runnable> afterFlushCallbacks = new ArrayList<>(0);
+    private int unflushedCallCount;
 
-    QueueSubscription(Channel channel, long epoch, String queue, ReaderSettings settings, Listener listener) {
+    QueueSubscription(Channel channel, long epoch, String queue, ReaderSettings settings, SubscriptionListener listener) {
         this.channel = channel;
         this.epoch = epoch;
         this.queue = queue;
@@ -77,18 +77,18 @@ final class QueueSubscription {
         channel.basicConsume(queue, false, ReadingBatch.CONSUMER_TAG, new DefaultConsumer(channel) {
             @Override
             public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
-                listener.delivered(QueueSubscription.this, envelope, properties, body);
+                listener.onDelivery(QueueSubscription.this, envelope, properties, body);
             }
 
             @Override
             public void handleCancel(String tag) {
-                listener.cancelled(QueueSubscription.this);
+                listener.onCancelled(QueueSubscription.this);
             }
         });
     }
 
-    DeliveryTag tag(Envelope envelope, int kanban) {
-        return new DeliveryTag(epoch, envelope.getDeliveryTag(), envelope.isRedeliver(), new AtomicInteger(kanban));
+    DeliveryTag newTag(Envelope envelope, int kanbanCount) {
+        return new DeliveryTag(epoch, envelope.getDeliveryTag(), envelope.isRedeliver(), new AtomicInteger(kanbanCount));
     }
 
     /**
@@ -99,34 +99,34 @@ final class QueueSubscription {
      * @param afterAck runs when the acknowledgement is written, if this call completed a message
      */
     void acknowledge(List<DeliveryTag> tags, @Nullable Runnable afterAck) {
-        synchronized (acks) {
-            unflushedCalls++;
-            boolean any = false;
+        synchronized (pendingAcks) {
+            unflushedCallCount++;
+            boolean completedMessage = false;
             for (DeliveryTag tag : tags) {
-                if (tag.epoch() == epoch && tag.unsettled().decrementAndGet() == 0) {
-                    acks.settle(tag.number());
-                    any = true;
+                if (tag.epoch() == epoch && tag.unsettledCount().decrementAndGet() == 0) {
+                    pendingAcks.markSettled(tag.number());
+                    completedMessage = true;
                 }
             }
-            if (any && afterAck != null) {
-                afterFlush.add(afterAck);
+            if (completedMessage && afterAck != null) {
+                afterFlushCallbacks.add(afterAck);
             }
         }
-        AckBatch.atEnd(flush);
+        AckBatch.runAtEnd(flushTask);
     }
 
     private void flush() {
-        int calls;
+        int callCount;
         List<Runnable> callbacks = List.of();
-        synchronized (acks) {
-            calls = unflushedCalls;
-            unflushedCalls = 0;
-            if (!afterFlush.isEmpty()) {
-                callbacks = List.copyOf(afterFlush);
-                afterFlush.clear();
+        synchronized (pendingAcks) {
+            callCount = unflushedCallCount;
+            unflushedCallCount = 0;
+            if (!afterFlushCallbacks.isEmpty()) {
+                callbacks = List.copyOf(afterFlushCallbacks);
+                afterFlushCallbacks.clear();
             }
             try {
-                for (PendingAcks.Ack ack : acks.acks()) {
+                for (PendingAcks.Ack ack : pendingAcks.drainAcks()) {
                     channel.basicAck(ack.tag(), ack.multiple());
                 }
             } catch (IOException | ShutdownSignalException e) {
@@ -135,11 +135,11 @@ final class QueueSubscription {
             }
         }
         callbacks.forEach(Runnable::run);
-        listener.acknowledged(calls);
+        listener.onAcksWritten(callCount);
     }
 
     /** Returns whether any of the tags belongs to this channel. */
-    boolean delivered(List<DeliveryTag> tags) {
+    boolean ownsAnyTag(List<DeliveryTag> tags) {
         for (DeliveryTag tag : tags) {
             if (tag.epoch() == epoch) {
                 return true;
@@ -150,23 +150,23 @@ final class QueueSubscription {
 
     /** Closes the channel, and waits until RabbitMQ has received all acknowledgements. */
     void close() {
-        BrokerConnection.end(channel);
+        BrokerConnection.closeChannel(channel);
     }
 
     /**
      * Closes the channel in the background, so even the connection's I/O thread may call this method. Unlike
      * {@link #close}, it never aborts the shared connection when RabbitMQ is slow.
      */
-    void abandon() {
-        Threads.start("close-channel", () -> BrokerConnection.abort(channel));
+    void closeAsync() {
+        Threads.start("close-channel", () -> BrokerConnection.abortChannel(channel));
     }
 
-    /** Closes the channel like {@link #abandon}, and waits for RabbitMQ's answer. */
-    void abandonAndWait() {
-        Thread closing = Threads.daemons("close-channel-").newThread(() -> BrokerConnection.abort(channel));
-        closing.start();
+    /** Closes the channel like {@link #closeAsync}, and waits for RabbitMQ's answer. */
+    void closeAndWait() {
+        Thread closeThread = Threads.daemonFactory("close-channel-").newThread(() -> BrokerConnection.abortChannel(channel));
+        closeThread.start();
         try {
-            closing.join(CLOSE_MILLIS);
+            closeThread.join(CLOSE_TIMEOUT_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -186,41 +186,41 @@ final class QueueSubscription {
         record Ack(long tag, boolean multiple) {}
 
         /** The lowest unacknowledged tag. RabbitMQ counts from 1. */
-        private long lowest = 1;
-        /** The settled tags. Bit 0 stands for {@link #lowest}. */
+        private long lowestUnacked = 1;
+        /** The settled tags. Bit 0 stands for {@link #lowestUnacked}. */
         private BitSet settled = new BitSet();
 
-        private final List<Long> unsent = new ArrayList<>();
+        private final List<Long> newlySettled = new ArrayList<>();
 
-        void settle(long tag) {
-            settled.set((int) (tag - lowest));
-            unsent.add(tag);
+        void markSettled(long tag) {
+            settled.set((int) (tag - lowestUnacked));
+            newlySettled.add(tag);
         }
 
         /** Returns the acknowledgements for the tags settled since the last call. */
-        List<Ack> acks() {
+        List<Ack> drainAcks() {
             // With tags 1, 2 and 5 settled, the prefix is 2: one multiple ack covers 1 and 2, and 5 gets its own.
-            int prefix = settled.nextClearBit(0);
-            long end = lowest + prefix;
+            int prefixLength = settled.nextClearBit(0);
+            long firstUnsettled = lowestUnacked + prefixLength;
             List<Ack> acks = new ArrayList<>(1);
-            long highest = 0;
-            int within = 0;
-            for (long tag : unsent) {
-                if (tag < end) {
-                    highest = Math.max(highest, tag);
-                    within++;
+            long highestInPrefix = 0;
+            int countInPrefix = 0;
+            for (long tag : newlySettled) {
+                if (tag < firstUnsettled) {
+                    highestInPrefix = Math.max(highestInPrefix, tag);
+                    countInPrefix++;
                 } else {
                     acks.add(new Ack(tag, false));
                 }
             }
-            if (within > 0) {
-                acks.add(new Ack(highest, within > 1));
+            if (countInPrefix > 0) {
+                acks.add(new Ack(highestInPrefix, countInPrefix > 1));
             }
-            if (prefix > 0) {
-                lowest = end;
-                settled = settled.get(prefix, Math.max(prefix, settled.length()));
+            if (prefixLength > 0) {
+                lowestUnacked = firstUnsettled;
+                settled = settled.get(prefixLength, Math.max(prefixLength, settled.length()));
             }
-            unsent.clear();
+            newlySettled.clear();
             return acks;
         }
     }

@@ -46,27 +46,27 @@ final class ReceiveWindow {
 
         final boolean redelivered;
         /** Whether the body is third-party data rather than a kanban. */
-        final boolean foreign;
+        final boolean isForeign;
 
-        final Spool.Body body;
+        final Spool.SpooledBody body;
         /** Whether the delivery came from no queue, and so has no tag. */
-        final boolean local;
+        final boolean isLocal;
         /** The delivery's own tag, followed by the tags of its duplicates. */
         private final List<DeliveryTag> tags = new ArrayList<>(1);
 
         /** Whether the kanban is being moved to the dead-letter queue. */
-        private boolean givenUp;
+        private boolean isDeadLettering;
 
         /** The kanban's position in its batch, or -1 if it came alone. */
         int batchIndex = -1;
 
         WindowSlot(
-                @Nullable String id, @Nullable DeliveryTag tag, boolean redelivered, boolean foreign, Spool.Body body) {
+                @Nullable String id, @Nullable DeliveryTag tag, boolean redelivered, boolean isForeign, Spool.SpooledBody body) {
             this.body = body;
             this.id = id;
             this.redelivered = redelivered;
-            this.foreign = foreign;
-            local = tag == null;
+            this.isForeign = isForeign;
+            isLocal = tag == null;
             if (tag != null) {
                 tags.add(tag);
             }
@@ -80,57 +80,57 @@ final class ReceiveWindow {
 
     private final int maxHandledIds;
     private volatile @Nullable QueueSubscription subscription;
-    private boolean reading;
-    /** The number of threads in {@link #awaitDone}. */
-    private int awaiting;
+    private boolean isReading;
+    /** The number of threads in {@link #awaitSettled}. */
+    private int waiterCount;
     /** Calls of {@link QueueSubscription#acknowledge} that are not written yet. */
     private int unwrittenAcks;
 
-    private long lastActivity = System.nanoTime();
+    private long lastActivityNanos = System.nanoTime();
     private boolean closing;
     private boolean closed;
 
-    private long delivered;
-    private long handled;
-    private long parked;
-    private long duplicates;
-    private long repeated;
-    private long foreign;
-    private long subscriptions;
+    private long deliveredCount;
+    private long handledCount;
+    private long deadLetteredCount;
+    private long duplicateCount;
+    private long redeliveredCount;
+    private long foreignCount;
+    private long subscriptionCount;
 
     ReceiveWindow(int maxHandledIds) {
         this.maxHandledIds = maxHandledIds;
     }
 
     /** Decides what to do with a message. Adds the message to the window if it is new. */
-    synchronized Admission admit(QueueSubscription from, WindowSlot slot) {
-        if (from != subscription || closing) {
+    synchronized Admission admit(QueueSubscription source, WindowSlot slot) {
+        if (source != subscription || closing) {
             return Admission.IGNORED;
         }
         // The first message can arrive before another thread has reported the subscription as started.
-        reading = true;
-        lastActivity = System.nanoTime();
+        isReading = true;
+        lastActivityNanos = System.nanoTime();
         if (slot.id != null) {
             if (handledIds.contains(slot.id)) {
-                duplicates++;
+                duplicateCount++;
                 unwrittenAcks++;
                 return Admission.HANDLED;
             }
-            WindowSlot first = unsettledById.get(slot.id);
+            WindowSlot original = unsettledById.get(slot.id);
             // A message with the ID of an unsettled kanban is normally a duplicate. The exception is a kanban that is
             // being dead-lettered, because an operator may already have resent it from the dead-letter queue. The
             // message then counts as a duplicate only if it is that kanban's first redelivery on a new channel.
-            if (first != null && (!first.givenUp || (slot.redelivered && !from.delivered(first.tags)))) {
-                duplicates++;
-                first.tags.addAll(slot.tags);
+            if (original != null && (!original.isDeadLettering || (slot.redelivered && !source.ownsAnyTag(original.tags)))) {
+                duplicateCount++;
+                original.tags.addAll(slot.tags);
                 return Admission.COPY;
             }
             unsettledById.put(slot.id, slot);
         }
         unsettled.add(slot);
-        delivered++;
-        repeated += slot.redelivered ? 1 : 0;
-        foreign += slot.foreign ? 1 : 0;
+        deliveredCount++;
+        redeliveredCount += slot.redelivered ? 1 : 0;
+        foreignCount += slot.isForeign ? 1 : 0;
         return Admission.NEW;
     }
 
@@ -141,22 +141,22 @@ final class ReceiveWindow {
      * @param afterAck runs when the acknowledgement is written
      */
     void settle(WindowSlot slot, boolean wasHandled, @Nullable Runnable afterAck) {
-        release(slot, wasHandled, afterAck).run();
+        releaseAndDeferAck(slot, wasHandled, afterAck).run();
     }
 
     /** Frees a delivery like {@link #settle}, but returns the action that acknowledges it, which must run only once. */
-    Runnable release(WindowSlot slot, boolean wasHandled, @Nullable Runnable afterAck) {
+    Runnable releaseAndDeferAck(WindowSlot slot, boolean wasHandled, @Nullable Runnable afterAck) {
         synchronized (this) {
-            lastActivity = System.nanoTime();
+            lastActivityNanos = System.nanoTime();
             if (!remove(slot)) {
                 return () -> {};
             }
             if (wasHandled) {
-                handled++;
-                remember(slot.id);
+                handledCount++;
+                rememberHandledId(slot.id);
             } else {
                 // Do not remember the ID, because an operator may resend the dead letter with it.
-                parked++;
+                deadLetteredCount++;
             }
             unwrittenAcks++;
         }
@@ -168,23 +168,23 @@ final class ReceiveWindow {
     private void acknowledge(List<DeliveryTag> tags, @Nullable Runnable afterAck) {
         QueueSubscription current = subscription;
         if (current == null) {
-            acknowledged(1);
+            onAcksWritten(1);
         } else {
             current.acknowledge(tags, afterAck);
         }
     }
 
     /** Records that this many calls of {@link QueueSubscription#acknowledge} have been written. */
-    synchronized void acknowledged(int count) {
+    synchronized void onAcksWritten(int count) {
         unwrittenAcks -= count;
-        if (closing || awaiting > 0) {
+        if (closing || waiterCount > 0) {
             notifyAll();
         }
     }
 
     /** Marks a delivery as being moved to the dead-letter queue. {@link #settle} follows after RabbitMQ's confirm. */
-    synchronized void markParking(WindowSlot slot) {
-        slot.givenUp = true;
+    synchronized void markDeadLettering(WindowSlot slot) {
+        slot.isDeadLettering = true;
         notifyAll();
     }
 
@@ -192,16 +192,16 @@ final class ReceiveWindow {
      * Waits until a delivery is acknowledged. Does not wait for dead-lettering, because a full dead-letter queue must
      * not block this queue.
      */
-    synchronized void awaitDone(WindowSlot slot) {
-        awaiting++;
+    synchronized void awaitSettled(WindowSlot slot) {
+        waiterCount++;
         try {
-            while (!closing && !slot.givenUp && (unsettled.contains(slot) || unwrittenAcks > 0)) {
+            while (!closing && !slot.isDeadLettering && (unsettled.contains(slot) || unwrittenAcks > 0)) {
                 wait();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            awaiting--;
+            waiterCount--;
         }
     }
 
@@ -209,16 +209,16 @@ final class ReceiveWindow {
      * Drops a delivery without acknowledging it. Unless the reader is closing, this closes the channel, because
      * RabbitMQ redelivers the message only on a new channel.
      */
-    synchronized void giveBack(WindowSlot slot) {
+    synchronized void requeue(WindowSlot slot) {
         slot.body.abandon();
         if (remove(slot) && !closing && subscription != null) {
-            subscription.abandon();
+            subscription.closeAsync();
         }
         notifyAll();
     }
 
     /** Makes a new subscription the current one. Returns false if the reader is closing. */
-    synchronized boolean opened(QueueSubscription next) {
+    synchronized boolean trySetSubscription(QueueSubscription next) {
         if (!closing) {
             subscription = next;
         }
@@ -226,18 +226,18 @@ final class ReceiveWindow {
     }
 
     /** Records that a subscription has started. Its channel may have closed in the meantime. */
-    synchronized void subscribed(QueueSubscription started) {
-        subscriptions++;
-        reading = subscription == started;
-        lastActivity = System.nanoTime();
+    synchronized void onSubscribed(QueueSubscription started) {
+        subscriptionCount++;
+        isReading = subscription == started;
+        lastActivityNanos = System.nanoTime();
         notifyAll();
     }
 
     /** Records that a subscription's channel has closed. */
-    synchronized void lost(QueueSubscription gone) {
-        if (subscription == gone) {
+    synchronized void onSubscriptionLost(QueueSubscription lostSubscription) {
+        if (subscription == lostSubscription) {
             subscription = null;
-            reading = false;
+            isReading = false;
             notifyAll();
         }
     }
@@ -251,31 +251,31 @@ final class ReceiveWindow {
     /** Waits until the window has been empty for the given time. Returns false if the reader closes first. */
     synchronized boolean awaitIdle(Duration idleTime) throws InterruptedException {
         while (!closing) {
-            boolean idle = reading && unsettled.isEmpty();
-            long left = idle ? idleTime.toNanos() - (System.nanoTime() - lastActivity) : idleTime.toNanos();
-            if (left <= 0) {
+            boolean isEmpty = isReading && unsettled.isEmpty();
+            long remainingNanos = isEmpty ? idleTime.toNanos() - (System.nanoTime() - lastActivityNanos) : idleTime.toNanos();
+            if (remainingNanos <= 0) {
                 return true;
             }
-            NANOSECONDS.timedWait(this, left);
+            NANOSECONDS.timedWait(this, remainingNanos);
         }
         return false;
     }
 
     /** Returns whether the window has been empty for the given time. */
     synchronized boolean isIdle(Duration idleTime) {
-        return reading
+        return isReading
                 && unsettled.isEmpty()
                 && unwrittenAcks <= 0
-                && System.nanoTime() - lastActivity >= idleTime.toNanos();
+                && System.nanoTime() - lastActivityNanos >= idleTime.toNanos();
     }
 
     synchronized boolean isReading() {
-        return reading;
+        return isReading;
     }
 
     synchronized ReaderStats stats() {
         return new ReaderStats(
-                delivered, handled, parked, duplicates, repeated, foreign, subscriptions, unsettled.size());
+                deliveredCount, handledCount, deadLetteredCount, duplicateCount, redeliveredCount, foreignCount, subscriptionCount, unsettled.size());
     }
 
     /** Stops admitting messages. */
@@ -288,9 +288,9 @@ final class ReceiveWindow {
      * Waits up to the timeout until all deliveries are acknowledged. Returns the subscription to close, if there is
      * one.
      */
-    synchronized @Nullable QueueSubscription finishClosing(Duration limit) {
+    synchronized @Nullable QueueSubscription finishClosing(Duration timeout) {
         try {
-            Monitors.await(this, limit, () -> unsettled.isEmpty() && unwrittenAcks <= 0);
+            Monitors.await(this, timeout, () -> unsettled.isEmpty() && unwrittenAcks <= 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -298,7 +298,7 @@ final class ReceiveWindow {
         QueueSubscription last = subscription;
         closed = true;
         subscription = null;
-        reading = false;
+        isReading = false;
         notifyAll();
         return last;
     }
@@ -310,7 +310,7 @@ final class ReceiveWindow {
         return unsettled.remove(slot);
     }
 
-    private void remember(@Nullable String id) {
+    private void rememberHandledId(@Nullable String id) {
         if (id != null && handledIds.add(id) && handledIds.size() > maxHandledIds) {
             handledIds.remove(handledIds.iterator().next());
         }

@@ -3,7 +3,7 @@ package io.aion.messaging.sending;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -19,7 +19,7 @@ import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.ChannelRecovery;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.Micros;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.sending.UnconfirmedMessages.OutgoingMessage;
 import java.io.IOException;
@@ -47,28 +47,28 @@ import org.slf4j.LoggerFactory;
 public final class KanbanSender implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KanbanSender.class);
-    private static final Duration FIRST_RECONNECT = Duration.ofMillis(50);
-    private static final int ABORT_MILLIS = 1_000;
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(50);
+    private static final int ABORT_TIMEOUT_MILLIS = 1_000;
 
     private final BrokerConnection connection;
     private final boolean ownsConnection;
     private final SenderSettings settings;
     private final Clock clock;
     private final SendWindow window;
-    private final BrokerConnection.AlarmListener alarms;
+    private final BrokerConnection.AlarmListener alarmListener;
     private final ChannelRecovery recovery;
     private volatile @Nullable Channel lastChannel;
 
-    private KanbanSender(BrokerConnection connection, boolean owns, SenderSettings settings, Clock clock) {
+    private KanbanSender(BrokerConnection connection, boolean ownsConnection, SenderSettings settings, Clock clock) {
         this.connection = connection;
-        this.ownsConnection = owns;
+        this.ownsConnection = ownsConnection;
         this.settings = settings;
         this.clock = clock;
         window = new SendWindow(settings);
-        alarms = window::blocked;
-        connection.attach(alarms);
-        Backoff backoff = new Backoff(FIRST_RECONNECT, settings.longestPause(), 2);
-        recovery = ChannelRecovery.start("kanban-sender", connection, backoff, new Confirms());
+        alarmListener = window::setBlocked;
+        connection.addAlarmListener(alarmListener);
+        Backoff backoff = new Backoff(INITIAL_BACKOFF, settings.longestPause(), 2);
+        recovery = ChannelRecovery.start("kanban-sender", connection, backoff, new ConfirmHandler());
     }
 
     /** Opens a sender with its own connection. Returns immediately, even if RabbitMQ is unreachable. */
@@ -95,67 +95,67 @@ public final class KanbanSender implements AutoCloseable {
      * @throws KanbanRefused if it is too large or can't be encoded
      * @throws IllegalStateException if the sender is closed
      */
-    public CompletableFuture<Void> send(Target target, Kanban kanban, Trail trail) throws InterruptedException {
+    public CompletableFuture<Void> send(PublishTarget target, Kanban kanban, Trail trail) throws InterruptedException {
         return send(target, encode(kanban), trail);
     }
 
     /** Sends a body from {@link #encode(Kanban)}, like {@link #send(Target, Kanban, Trail)}. */
-    public CompletableFuture<Void> send(Target target, byte[] body, Trail trail) throws InterruptedException {
-        TrailHeaders.check(trail);
-        return publish(target, () -> properties(trail, TrailHeaders.NOTHING), body);
+    public CompletableFuture<Void> send(PublishTarget target, byte[] body, Trail trail) throws InterruptedException {
+        TrailHeaders.checkLengths(trail);
+        return publish(target, () -> properties(trail, TrailHeaders.NO_UNKNOWN_FIELDS), body);
     }
 
     /**
      * Sends a kanban, but waits for room in the window only up to a timeout.
      *
-     * @param unknown the unknown fields of a gRPC message, for {@link TrailHeaders#UNKNOWN}. At most 64 KiB, because
+     * @param unknownFields the unknown fields of a gRPC message, for {@link TrailHeaders#UNKNOWN_FIELDS}. At most 64 KiB, because
      *     AMQP carries all headers in one frame
      * @return empty if the window stayed full, in which case nothing was sent
      */
     public Optional<CompletableFuture<Void>> trySend(
-            Target target, Kanban kanban, byte[] unknown, Trail trail, Duration limit) throws InterruptedException {
+            PublishTarget target, Kanban kanban, byte[] unknownFields, Trail trail, Duration timeout) throws InterruptedException {
         byte[] body = encode(kanban);
-        TrailHeaders.check(trail);
-        return Optional.ofNullable(publish(target, () -> properties(trail, unknown), body, limit.toNanos()));
+        TrailHeaders.checkLengths(trail);
+        return Optional.ofNullable(publish(target, () -> properties(trail, unknownFields), body, timeout.toNanos()));
     }
 
     /** Sends a kanban as a transient message. Its send time is taken after the wait for the window. */
-    Transient sendTransient(Target target, byte[] body, Trail trail) throws InterruptedException {
-        TrailHeaders.check(trail);
+    TransientMessage sendTransient(PublishTarget target, byte[] body, Trail trail) throws InterruptedException {
+        TrailHeaders.checkLengths(trail);
         // A one-element array, so that the lambda can pass out the trail with its send time.
-        Trail[] sent = {trail};
+        Trail[] sentTrail = {trail};
         Supplier<AMQP.BasicProperties> properties = () -> {
-            sent[0] = trail.withSent(Micros.now(clock));
-            return TrailHeaders.writeTransient(sent[0], KanbanCodec.JSON);
+            sentTrail[0] = trail.withSent(Micros.now(clock));
+            return TrailHeaders.toTransientProperties(sentTrail[0], KanbanCodec.JSON_CONTENT_TYPE);
         };
         CompletableFuture<Void> confirmed = publish(target, properties, body);
-        return new Transient(sent[0], confirmed);
+        return new TransientMessage(sentTrail[0], confirmed);
     }
 
     /** A transient message that was written, with its final trail. */
-    record Transient(Trail trail, CompletableFuture<Void> confirmed) {}
+    record TransientMessage(Trail trail, CompletableFuture<Void> confirmed) {}
 
     /** Sends a message unchanged and without a size check, such as a dead letter or a third-party message. */
-    public CompletableFuture<Void> forward(Target target, AMQP.BasicProperties properties, byte[] body)
+    public CompletableFuture<Void> forward(PublishTarget target, AMQP.BasicProperties properties, byte[] body)
             throws InterruptedException {
         return publish(target, () -> properties, body);
     }
 
     /** Forwards a message without blocking. Returns false, and sends nothing, if the window is full. */
-    public boolean tryForward(Target target, AMQP.BasicProperties properties, byte[] body) throws InterruptedException {
+    public boolean tryForward(PublishTarget target, AMQP.BasicProperties properties, byte[] body) throws InterruptedException {
         return publish(target, () -> properties, body, 0) != null;
     }
 
     /** Sends a notice for the log, such as a receipt or a progress report. Blocks while the window is full. */
-    public CompletableFuture<Void> sendNotice(Target target, String service, int number, String type, byte[] body)
+    public CompletableFuture<Void> sendNotice(PublishTarget target, String service, int instanceNumber, String contentType, byte[] body)
             throws InterruptedException {
-        return publish(target, () -> TrailHeaders.write(service, number, Micros.now(clock), type), body);
+        return publish(target, () -> TrailHeaders.toProperties(service, instanceNumber, Micros.now(clock), contentType), body);
     }
 
     /** Sends a notice without blocking. Returns false, and sends nothing, if the window is full. */
-    public boolean trySendNotice(Target target, String service, int number, String type, byte[] body)
+    public boolean trySendNotice(PublishTarget target, String service, int instanceNumber, String contentType, byte[] body)
             throws InterruptedException {
-        return publish(target, () -> TrailHeaders.write(service, number, Micros.now(clock), type), body, 0) != null;
+        return publish(target, () -> TrailHeaders.toProperties(service, instanceNumber, Micros.now(clock), contentType), body, 0) != null;
     }
 
     /** Encodes a kanban. Throws {@link KanbanRefused} if it exceeds this sender's limits. */
@@ -167,7 +167,7 @@ public final class KanbanSender implements AutoCloseable {
     public static byte[] encode(Kanban kanban, KanbanLimits limits) {
         try {
             return KanbanCodec.toJson(kanban, limits);
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             throw new KanbanRefused(e.reason());
         }
     }
@@ -188,11 +188,11 @@ public final class KanbanSender implements AutoCloseable {
             String reason = "RabbitMQ did not confirm it within " + settings.closeWait()
                     + " of closing; it may have arrived or not";
             unconfirmed.forEach(message -> message.confirmed.completeExceptionally(new NotConfirmed(reason)));
-            connection.detach(alarms);
+            connection.removeAlarmListener(alarmListener);
             recovery.stop();
             Channel channel = lastChannel;
             if (channel != null) {
-                BrokerConnection.end(channel);
+                BrokerConnection.closeChannel(channel);
             }
         }
         if (ownsConnection) {
@@ -200,14 +200,14 @@ public final class KanbanSender implements AutoCloseable {
         }
     }
 
-    private AMQP.BasicProperties properties(Trail trail, byte[] unknown) {
-        Trail sent = trail.sent() == 0 ? trail.withSent(Micros.now(clock)) : trail;
-        return TrailHeaders.write(sent, KanbanCodec.JSON, unknown);
+    private AMQP.BasicProperties properties(Trail trail, byte[] unknownFields) {
+        Trail sentTrail = trail.sent() == 0 ? trail.withSent(Micros.now(clock)) : trail;
+        return TrailHeaders.toProperties(sentTrail, KanbanCodec.JSON_CONTENT_TYPE, unknownFields);
     }
 
-    private CompletableFuture<Void> publish(Target target, Supplier<AMQP.BasicProperties> properties, byte[] body)
+    private CompletableFuture<Void> publish(PublishTarget target, Supplier<AMQP.BasicProperties> properties, byte[] body)
             throws InterruptedException {
-        return Objects.requireNonNull(publish(target, properties, body, SendWindow.NO_LIMIT));
+        return Objects.requireNonNull(publish(target, properties, body, SendWindow.NO_TIMEOUT));
     }
 
     /**
@@ -216,11 +216,11 @@ public final class KanbanSender implements AutoCloseable {
      * @param properties called after the wait, so that the send time, and thus the measured latency, excludes the wait
      */
     private @Nullable CompletableFuture<Void> publish(
-            Target target, Supplier<AMQP.BasicProperties> properties, byte[] body, long nanos)
+            PublishTarget target, Supplier<AMQP.BasicProperties> properties, byte[] body, long timeoutNanos)
             throws InterruptedException {
-        long deadline = System.nanoTime() + nanos;
-        for (long left = nanos; ; left = nanos == SendWindow.NO_LIMIT ? nanos : deadline - System.nanoTime()) {
-            Channel channel = window.acquire(left);
+        long deadline = System.nanoTime() + timeoutNanos;
+        for (long remainingNanos = timeoutNanos; ; remainingNanos = timeoutNanos == SendWindow.NO_TIMEOUT ? timeoutNanos : deadline - System.nanoTime()) {
+            Channel channel = window.acquire(remainingNanos);
             if (channel == null) {
                 return null;
             }
@@ -236,7 +236,7 @@ public final class KanbanSender implements AutoCloseable {
                 // match the wrong messages, so replace the channel.
                 if (message != null) {
                     window.withdraw(message);
-                    BrokerConnection.abort(channel);
+                    BrokerConnection.abortChannel(channel);
                 }
                 throw e;
             } finally {
@@ -254,40 +254,40 @@ public final class KanbanSender implements AutoCloseable {
             // The channel's shutdown listener marks the message for resending. If the channel is still open, the
             // write itself failed, and the connection is unusable.
             if (channel.isOpen()) {
-                channel.getConnection().abort(ABORT_MILLIS);
+                channel.getConnection().abort(ABORT_TIMEOUT_MILLIS);
             }
         }
     }
 
     /** Passes RabbitMQ's answers on each new channel to the window, and resends on the recovery thread. */
-    private final class Confirms implements ChannelRecovery.User {
+    private final class ConfirmHandler implements ChannelRecovery.ChannelUser {
 
         @Override
-        public boolean use(Channel channel, long epoch) throws IOException, InterruptedException {
+        public boolean useChannel(Channel channel, long epoch) throws IOException, InterruptedException {
             channel.confirmSelect();
-            channel.addReturnListener(reply -> window.returned(
+            channel.addReturnListener(reply -> window.onReturn(
                     epoch,
-                    new Target(reply.getExchange(), reply.getRoutingKey()),
+                    new PublishTarget(reply.getExchange(), reply.getRoutingKey()),
                     reply.getProperties().getMessageId(),
                     "no queue takes it: exchange '" + reply.getExchange() + "', routing key '" + reply.getRoutingKey()
                             + "' (" + reply.getReplyText() + "); check the service's name and number"));
             channel.addConfirmListener(
-                    (sequence, multiple) -> complete(window.acked(epoch, sequence, multiple)),
-                    (sequence, multiple) -> reportFullQueue(window.nacked(epoch, sequence, multiple)));
+                    (sequence, multiple) -> completeAll(window.onAck(epoch, sequence, multiple)),
+                    (sequence, multiple) -> reportFullQueue(window.onNack(epoch, sequence, multiple)));
             lastChannel = channel;
-            if (!window.opened(channel, epoch)) {
-                BrokerConnection.abort(channel);
+            if (!window.trySetChannel(channel, epoch)) {
+                BrokerConnection.abortChannel(channel);
                 return false;
             }
             // Add this listener only after the window knows the channel. If the channel is already closed, the RabbitMQ
             // client calls the listener immediately.
-            channel.addShutdownListener(cause -> window.lost(epoch, cause).forEach(OutgoingMessage::complete));
+            channel.addShutdownListener(cause -> window.onChannelLost(epoch, cause).forEach(OutgoingMessage::complete));
             resendUntilLost(channel);
             return window.wasAnswered();
         }
 
         @Override
-        public void unusable(String reason) {
+        public void onChannelFailure(String reason) {
             LOG.warn("no channel to send on at {}: {}; trying again", connection.address(), reason);
         }
 
@@ -297,7 +297,7 @@ public final class KanbanSender implements AutoCloseable {
                     write(channel, next);
                 } catch (RuntimeException | Error e) {
                     // Abort before another thread writes, or its confirm would be attributed to this message.
-                    BrokerConnection.abort(channel);
+                    BrokerConnection.abortChannel(channel);
                     throw e;
                 } finally {
                     window.release();
@@ -305,7 +305,7 @@ public final class KanbanSender implements AutoCloseable {
             }
         }
 
-        private static void complete(List<OutgoingMessage> completed) {
+        private static void completeAll(List<OutgoingMessage> completed) {
             if (completed.size() == 1) {
                 completed.get(0).complete();
             } else {
@@ -313,15 +313,15 @@ public final class KanbanSender implements AutoCloseable {
             }
         }
 
-        private static void reportFullQueue(@Nullable OutgoingMessage nacked) {
-            if (nacked != null) {
-                KanbanLogLine.about(LOG.atWarn(), nacked.properties)
+        private static void reportFullQueue(@Nullable OutgoingMessage nackedMessage) {
+            if (nackedMessage != null) {
+                KanbanLogLine.withIds(LOG.atWarn(), nackedMessage.properties)
                         .log(
                                 "a queue behind exchange '{}' with key '{}' is full: kanban {} of flow {} waits, nothing is dropped",
-                                nacked.target.exchange(),
-                                nacked.target.routingKey(),
-                                nacked.properties.getMessageId(),
-                                nacked.properties.getCorrelationId());
+                                nackedMessage.target.exchange(),
+                                nackedMessage.target.routingKey(),
+                                nackedMessage.properties.getMessageId(),
+                                nackedMessage.properties.getCorrelationId());
             }
         }
     }

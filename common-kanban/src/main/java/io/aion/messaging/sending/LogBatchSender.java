@@ -3,7 +3,7 @@ package io.aion.messaging.sending;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.connection.AckBatch;
 import io.aion.messaging.message.LogBatch;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.threads.Monitors;
 import io.aion.threads.Threads;
 import io.aion.topology.Names;
@@ -29,28 +29,28 @@ final class LogBatchSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogBatchSender.class);
 
     /** The number of kanban in a full batch. Logging then costs RabbitMQ one message per hundred kanban. */
-    private static final int FULL_KANBAN = 100;
+    private static final int FULL_BATCH_KANBAN = 100;
 
-    private static final int FULL_BYTES = 256 << 10;
+    private static final int FULL_BATCH_BYTES = 256 << 10;
 
     private final KanbanSender sender;
     private final Names.Instance instance;
-    private final Target target;
+    private final PublishTarget target;
 
-    private Batch current = new Batch();
-    private long lastSent = System.nanoTime() - LINGER.toNanos();
+    private PendingBatch openBatch = new PendingBatch();
+    private long lastSentNanos = System.nanoTime() - LINGER.toNanos();
     /** Whether the background thread is running. It exits when no copies are left. */
-    private boolean sending;
+    private boolean isSenderThreadRunning;
 
-    private static final class Batch {
-        final List<LogBatch.Copy> copies = new ArrayList<>();
+    private static final class PendingBatch {
+        final List<LogBatch.KanbanCopy> copies = new ArrayList<>();
         final CompletableFuture<Void> logged = new CompletableFuture<>();
         int bytes;
-        boolean flushNow;
+        boolean flushRequested;
 
         /** Returns whether the collected copies would fill this many batches, by number or by size. */
         boolean fillsBatches(int count) {
-            return copies.size() >= count * FULL_KANBAN || bytes >= count * FULL_BYTES;
+            return copies.size() >= count * FULL_BATCH_KANBAN || bytes >= count * FULL_BATCH_BYTES;
         }
     }
 
@@ -62,7 +62,7 @@ final class LogBatchSender implements AutoCloseable {
     LogBatchSender(KanbanSender sender, Names.Instance instance) {
         this.sender = sender;
         this.instance = instance;
-        target = new Target(Names.after(instance.service()), Names.batchKey(instance.number()));
+        target = new PublishTarget(Names.afterExchange(instance.service()), Names.batchKey(instance.number()));
     }
 
     /**
@@ -70,53 +70,53 @@ final class LogBatchSender implements AutoCloseable {
      *
      * @return completes when RabbitMQ has confirmed the batch
      */
-    synchronized CompletableFuture<Void> add(LogBatch.Copy copy) throws InterruptedException {
-        while (current.fillsBatches(2)) {
+    synchronized CompletableFuture<Void> add(LogBatch.KanbanCopy copy) throws InterruptedException {
+        while (openBatch.fillsBatches(2)) {
             wait();
         }
-        current.copies.add(copy);
-        current.bytes += copy.body().length;
-        if (!sending) {
-            sending = true;
+        openBatch.copies.add(copy);
+        openBatch.bytes += copy.body().length;
+        if (!isSenderThreadRunning) {
+            isSenderThreadRunning = true;
             Threads.start("log batch", this::sendAll);
-        } else if (current.fillsBatches(1)) {
+        } else if (openBatch.fillsBatches(1)) {
             notifyAll();
         }
-        return current.logged;
+        return openBatch.logged;
     }
 
     /** Sends the current batch without waiting for more kanban. */
     synchronized void flush() {
-        current.flushNow = !current.copies.isEmpty();
+        openBatch.flushRequested = !openBatch.copies.isEmpty();
         notifyAll();
     }
 
     private void sendAll() {
-        for (Batch batch = next(); batch != null; batch = next()) {
+        for (PendingBatch batch = takeDueBatch(); batch != null; batch = takeDueBatch()) {
             send(batch);
         }
     }
 
     /** Waits until the open batch is due, and takes it. Returns null if the batch is empty. */
-    private synchronized @Nullable Batch next() {
-        sending = !current.copies.isEmpty();
+    private synchronized @Nullable PendingBatch takeDueBatch() {
+        isSenderThreadRunning = !openBatch.copies.isEmpty();
         try {
-            Duration left = LINGER.minusNanos(System.nanoTime() - lastSent);
-            Monitors.await(this, left, () -> !sending || current.flushNow || current.fillsBatches(1));
+            Duration remaining = LINGER.minusNanos(System.nanoTime() - lastSentNanos);
+            Monitors.await(this, remaining, () -> !isSenderThreadRunning || openBatch.flushRequested || openBatch.fillsBatches(1));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         notifyAll();
-        if (!sending) {
+        if (!isSenderThreadRunning) {
             return null;
         }
-        Batch batch = current;
-        current = new Batch();
-        lastSent = System.nanoTime();
+        PendingBatch batch = openBatch;
+        openBatch = new PendingBatch();
+        lastSentNanos = System.nanoTime();
         return batch;
     }
 
-    private void send(Batch batch) {
+    private void send(PendingBatch batch) {
         try {
             byte[] body = LogBatch.write(batch.copies);
             sender.sendNotice(target, instance.service(), instance.number(), LogBatch.CONTENT_TYPE, body)
@@ -126,7 +126,7 @@ final class LogBatchSender implements AutoCloseable {
         }
     }
 
-    private static void complete(Batch batch, @Nullable Throwable failure) {
+    private static void complete(PendingBatch batch, @Nullable Throwable failure) {
         if (failure != null) {
             LOG.warn("the log may lack {} kanban that were sent: {}", batch.copies.size(), failure.getMessage());
         }
@@ -148,6 +148,6 @@ final class LogBatchSender implements AutoCloseable {
 
     /** Waits up to 2 s for the last batch to be written. The write is delayed only while the sender is blocked. */
     private synchronized void awaitSent() {
-        Threads.untilInterrupted(() -> Monitors.await(this, Duration.ofSeconds(2), () -> !sending));
+        Threads.runUntilInterrupted(() -> Monitors.await(this, Duration.ofSeconds(2), () -> !isSenderThreadRunning));
     }
 }

@@ -2,7 +2,7 @@ package io.aion.messaging.sending;
 
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.topology.InMemoryKeys;
 import io.aion.topology.Names;
 import java.time.Duration;
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class OutputSender implements AutoCloseable {
 
     /** How long log entries are collected into one message in in-memory mode. */
-    public static final Duration GATHER = LogBatchSender.LINGER;
+    public static final Duration LOG_BATCH_DELAY = LogBatchSender.LINGER;
 
     /**
      * The prefetch in in-memory mode. An input is acknowledged only when the log batch with its outputs is confirmed,
      * so the prefetch must exceed two batches.
      */
-    public static final int PREFETCH = 256;
+    public static final int IN_MEMORY_PREFETCH = 256;
 
     /**
      * The result of sending a kanban.
@@ -33,20 +33,20 @@ public final class OutputSender implements AutoCloseable {
      * @param confirmed completes when the kanban is in the receivers' queues
      * @param logged completes when the kanban is also in the log
      */
-    public record Sent(CompletableFuture<Void> confirmed, CompletableFuture<Void> logged) {}
+    public record SendResult(CompletableFuture<Void> confirmed, CompletableFuture<Void> logged) {}
 
     private final KanbanSender sender;
-    private final InMemoryKeys keys;
+    private final InMemoryKeys inMemoryKeys;
     private final String afterExchange;
     private final String routeExchange;
-    private final @Nullable LogBatchSender batches;
+    private final @Nullable LogBatchSender logBatchSender;
 
-    private OutputSender(KanbanSender sender, InMemoryKeys keys, String service, @Nullable LogBatchSender batches) {
+    private OutputSender(KanbanSender sender, InMemoryKeys inMemoryKeys, String service, @Nullable LogBatchSender logBatchSender) {
         this.sender = sender;
-        this.keys = keys;
-        this.batches = batches;
-        afterExchange = Names.after(service);
-        routeExchange = Names.route(service);
+        this.inMemoryKeys = inMemoryKeys;
+        this.logBatchSender = logBatchSender;
+        afterExchange = Names.afterExchange(service);
+        routeExchange = Names.routeExchange(service);
     }
 
     /** Returns a sender that sends everything persistently. */
@@ -57,11 +57,11 @@ public final class OutputSender implements AutoCloseable {
     /**
      * Returns a sender that sends the given keys in memory.
      *
-     * @param log sends the batches on a different connection than {@code sender}; closed with this object
+     * @param logSender sends the batches on a different connection than {@code sender}; closed with this object
      */
     public static OutputSender inMemory(
-            KanbanSender sender, KanbanSender log, InMemoryKeys keys, Names.Instance instance) {
-        return new OutputSender(sender, keys, instance.service(), new LogBatchSender(log, instance));
+            KanbanSender sender, KanbanSender logSender, InMemoryKeys inMemoryKeys, Names.Instance instance) {
+        return new OutputSender(sender, inMemoryKeys, instance.service(), new LogBatchSender(logSender, instance));
     }
 
     /** Returns the underlying sender of the kanban. */
@@ -70,27 +70,27 @@ public final class OutputSender implements AutoCloseable {
     }
 
     /** Sends like {@link KanbanSender#send(Target, byte[], Trail)}, but also blocks while the log is stalled. */
-    public Sent send(Target target, byte[] body, Trail trail) throws InterruptedException {
-        if (batches == null || !target.exchange().equals(afterExchange) || !keys.covers(target.routingKey())) {
+    public SendResult send(PublishTarget target, byte[] body, Trail trail) throws InterruptedException {
+        if (logBatchSender == null || !target.exchange().equals(afterExchange) || !inMemoryKeys.isInMemory(target.routingKey())) {
             CompletableFuture<Void> confirmed = sender.send(target, body, trail);
-            return new Sent(confirmed, confirmed);
+            return new SendResult(confirmed, confirmed);
         }
-        KanbanSender.Transient sent = sender.sendTransient(new Target(routeExchange, target.routingKey()), body, trail);
-        CompletableFuture<Void> batch = batches.add(new LogBatch.Copy(target.routingKey(), sent.trail(), body));
-        return new Sent(sent.confirmed(), CompletableFuture.allOf(sent.confirmed(), batch));
+        KanbanSender.TransientMessage sent = sender.sendTransient(new PublishTarget(routeExchange, target.routingKey()), body, trail);
+        CompletableFuture<Void> batchLogged = logBatchSender.add(new LogBatch.KanbanCopy(target.routingKey(), sent.trail(), body));
+        return new SendResult(sent.confirmed(), CompletableFuture.allOf(sent.confirmed(), batchLogged));
     }
 
-    public void hurry() {
-        if (batches != null) {
-            batches.flush();
+    public void flushLogBatch() {
+        if (logBatchSender != null) {
+            logBatchSender.flush();
         }
     }
 
     /** Flushes the pending log batch. The caller closes {@link #sender()}. */
     @Override
     public void close() {
-        if (batches != null) {
-            batches.close();
+        if (logBatchSender != null) {
+            logBatchSender.close();
         }
     }
 }

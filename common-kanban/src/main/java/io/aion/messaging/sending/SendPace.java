@@ -10,28 +10,28 @@ import java.time.Duration;
  */
 sealed interface SendPace {
 
-    int inFlight();
+    int maxInFlight();
 
-    SendPace confirmed();
+    SendPace afterConfirm();
 
-    SendPace nacked();
+    SendPace afterNack();
 
     /**
      * The fixed limits. Pauses grow tenfold, so that a long wait causes few resends.
      *
-     * @param inFlight the maximum number of messages in flight at full speed
-     * @param widenAfter the number of consecutive confirms that restores full speed
+     * @param maxInFlight the maximum number of messages in flight at full speed
+     * @param confirmsToFullSpeed the number of consecutive confirms that restores full speed
      */
-    record Rules(int inFlight, int widenAfter, Duration firstPause, Duration longestPause) {
+    record PaceLimits(int maxInFlight, int confirmsToFullSpeed, Duration firstPause, Duration longestPause) {
 
-        private static final int GROWTH = 10;
+        private static final int PAUSE_GROWTH_FACTOR = 10;
 
-        static Rules of(SenderSettings settings) {
-            int inFlight = settings.strictOrder() ? 1 : settings.inFlight();
-            return new Rules(inFlight, settings.widenAfter(), settings.firstPause(), settings.longestPause());
+        static PaceLimits of(SenderSettings settings) {
+            int maxInFlight = settings.strictOrder() ? 1 : settings.inFlight();
+            return new PaceLimits(maxInFlight, settings.widenAfter(), settings.firstPause(), settings.longestPause());
         }
 
-        SendPace start() {
+        SendPace initialState() {
             return new FullSpeed(this);
         }
 
@@ -44,81 +44,81 @@ sealed interface SendPace {
             if (pause.isZero()) {
                 return firstPause;
             }
-            Duration grown = pause.multipliedBy(GROWTH);
+            Duration grown = pause.multipliedBy(PAUSE_GROWTH_FACTOR);
             return grown.compareTo(longestPause) > 0 ? longestPause : grown;
         }
     }
 
     /** Sends at full speed. */
-    record FullSpeed(Rules rules) implements SendPace {
+    record FullSpeed(PaceLimits limits) implements SendPace {
         @Override
-        public int inFlight() {
-            return rules.inFlight;
+        public int maxInFlight() {
+            return limits.maxInFlight;
         }
 
         @Override
-        public SendPace confirmed() {
+        public SendPace afterConfirm() {
             return this;
         }
 
         @Override
-        public SendPace nacked() {
-            return new Draining(rules);
+        public SendPace afterNack() {
+            return new Draining(limits);
         }
     }
 
     /** Sends nothing until all messages in flight are answered, so that the order for resending is known. */
-    record Draining(Rules rules) implements SendPace {
+    record Draining(PaceLimits limits) implements SendPace {
         @Override
-        public int inFlight() {
+        public int maxInFlight() {
             return 0;
         }
 
         @Override
-        public SendPace confirmed() {
+        public SendPace afterConfirm() {
             return this;
         }
 
         @Override
-        public SendPace nacked() {
+        public SendPace afterNack() {
             return this;
         }
 
         /** Returns the state after all messages are answered. */
-        OneAtATime drained() {
-            return new OneAtATime(rules, 0, rules.firstPause, rules.firstPause);
+        OneAtATime afterDrain() {
+            return new OneAtATime(limits, 0, limits.firstPause, limits.firstPause);
         }
     }
 
     /**
      * Sends one message at a time.
      *
-     * @param confirms the number of consecutive confirms
+     * @param confirmCount the number of consecutive confirms
      * @param pause the pause before the next message; may be zero
-     * @param last the previous pause; zero after a confirm
+     * @param previousPause the previous pause; zero after a confirm
      */
-    record OneAtATime(Rules rules, int confirms, Duration pause, Duration last) implements SendPace {
+    record OneAtATime(PaceLimits limits, int confirmCount, Duration pause, Duration previousPause) implements SendPace {
         @Override
-        public int inFlight() {
+        public int maxInFlight() {
             return 1;
         }
 
         @Override
-        public SendPace confirmed() {
-            return confirms + 1 >= rules.widenAfter
-                    ? new FullSpeed(rules)
-                    : new OneAtATime(rules, confirms + 1, Duration.ZERO, Duration.ZERO);
+        public SendPace afterConfirm() {
+            return confirmCount + 1 >= limits.confirmsToFullSpeed
+                    ? new FullSpeed(limits)
+                    : new OneAtATime(limits, confirmCount + 1, Duration.ZERO, Duration.ZERO);
         }
 
         @Override
-        public SendPace nacked() {
-            Duration next = rules.nextPause(last);
-            return new OneAtATime(rules, 0, next, next);
+        public SendPace afterNack() {
+            Duration next = limits.nextPause(previousPause);
+            return new OneAtATime(limits, 0, next, next);
         }
 
         /** Returns the state after the pause has elapsed. */
-        OneAtATime paused() {
-            return new OneAtATime(rules, confirms, Duration.ZERO, last);
+        OneAtATime afterPause() {
+            return new OneAtATime(limits, confirmCount, Duration.ZERO, previousPause);
         }
     }
 }

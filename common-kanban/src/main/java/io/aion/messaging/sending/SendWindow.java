@@ -5,7 +5,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.SenderStats;
 import io.aion.messaging.connection.CloseReasons;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.UnconfirmedMessages.OutgoingMessage;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class SendWindow {
 
     /** A timeout value that means waiting indefinitely. */
-    static final long NO_LIMIT = Long.MAX_VALUE;
+    static final long NO_TIMEOUT = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(SendWindow.class);
 
@@ -38,7 +38,7 @@ final class SendWindow {
     /** Threads with a new message wait here. */
     private final Condition notFull = lock.newCondition();
     /** The resending thread and {@link #close} wait here. */
-    private final Condition changed = lock.newCondition();
+    private final Condition stateChanged = lock.newCondition();
 
     private final UnconfirmedMessages unconfirmed;
     private final boolean waitForExchange;
@@ -50,18 +50,18 @@ final class SendWindow {
 
     /** Whether RabbitMQ blocks publishers because of a resource alarm. */
     private boolean blocked;
-    private volatile boolean answered;
+    private volatile boolean hasAnswer;
 
     private boolean closing;
     private boolean closed;
 
     SendWindow(SenderSettings settings) {
         waitForExchange = settings.waitForExchange();
-        unconfirmed = new UnconfirmedMessages(SendPace.Rules.of(settings), waitForExchange);
+        unconfirmed = new UnconfirmedMessages(SendPace.PaceLimits.of(settings), waitForExchange);
     }
 
     /** Makes a new channel the current one. Returns false if the sender is closed. */
-    boolean opened(Channel newChannel, long channelEpoch) {
+    boolean trySetChannel(Channel newChannel, long channelEpoch) {
         lock.lock();
         try {
             if (closed) {
@@ -69,8 +69,8 @@ final class SendWindow {
             }
             epoch = channelEpoch;
             channel = newChannel;
-            answered = false;
-            wake();
+            hasAnswer = false;
+            signalWaiters();
             return true;
         } finally {
             lock.unlock();
@@ -79,26 +79,26 @@ final class SendWindow {
 
     /** Waits for room in the window, and takes the right to write until {@link #release}. Returns null on timeout. */
     @Nullable
-    Channel acquire(long nanos) throws InterruptedException {
+    Channel acquire(long timeoutNanos) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            long left = nanos;
+            long remainingNanos = timeoutNanos;
             while (true) {
                 if (closing) {
                     throw new IllegalStateException("this sender is closed");
                 }
-                Channel open = channel;
-                if (open != null && mayWrite() && unconfirmed.hasCapacity()) {
+                Channel openChannel = channel;
+                if (openChannel != null && canWrite() && unconfirmed.hasCapacity()) {
                     writing = true;
-                    return open;
+                    return openChannel;
                 }
-                if (left <= 0) {
+                if (remainingNanos <= 0) {
                     return null;
                 }
-                if (left == NO_LIMIT) {
+                if (remainingNanos == NO_TIMEOUT) {
                     notFull.await();
                 } else {
-                    left = notFull.awaitNanos(left);
+                    remainingNanos = notFull.awaitNanos(remainingNanos);
                 }
             }
         } finally {
@@ -111,13 +111,13 @@ final class SendWindow {
      *
      * @return false if the channel was lost since {@link #acquire}. The message would then neither be confirmed nor resent
      */
-    boolean register(Channel open, OutgoingMessage message) {
+    boolean register(Channel openChannel, OutgoingMessage message) {
         lock.lock();
         try {
-            if (channel != open) {
+            if (channel != openChannel) {
                 return false;
             }
-            unconfirmed.register(message, open.getNextPublishSeqNo());
+            unconfirmed.register(message, openChannel.getNextPublishSeqNo());
             return true;
         } finally {
             lock.unlock();
@@ -139,7 +139,7 @@ final class SendWindow {
         lock.lock();
         try {
             writing = false;
-            wake();
+            signalWaiters();
         } finally {
             lock.unlock();
         }
@@ -147,20 +147,20 @@ final class SendWindow {
 
     /** Waits until a message is due to be resent, and takes the right to write. Returns null if the channel is lost or closed. */
     @Nullable
-    OutgoingMessage acquireResend(Channel expected) throws InterruptedException {
+    OutgoingMessage acquireResend(Channel expectedChannel) throws InterruptedException {
         lock.lock();
         try {
-            while (channel == expected && !closed) {
+            while (channel == expectedChannel && !closed) {
                 OutgoingMessage next = unconfirmed.oldestPending();
                 if (next == null
-                        || !mayWrite()
-                        || unconfirmed.inFlight() >= unconfirmed.pace().inFlight()) {
-                    changed.await();
-                } else if (unconfirmed.pace() instanceof SendPace.OneAtATime single
-                        && single.pause().compareTo(Duration.ZERO) > 0) {
-                    awaitPause(single.pause().toNanos());
+                        || !canWrite()
+                        || unconfirmed.inFlightCount() >= unconfirmed.pace().maxInFlight()) {
+                    stateChanged.await();
+                } else if (unconfirmed.pace() instanceof SendPace.OneAtATime oneAtATime
+                        && oneAtATime.pause().compareTo(Duration.ZERO) > 0) {
+                    awaitPause(oneAtATime.pause().toNanos());
                 } else {
-                    unconfirmed.registerResend(next, expected.getNextPublishSeqNo());
+                    unconfirmed.registerResend(next, expectedChannel.getNextPublishSeqNo());
                     writing = true;
                     return next;
                 }
@@ -172,21 +172,21 @@ final class SendWindow {
     }
 
     /** Applies a confirm, and returns the messages that it completes. */
-    List<OutgoingMessage> acked(long channelEpoch, long sequence, boolean multiple) {
+    List<OutgoingMessage> onAck(long channelEpoch, long sequence, boolean multiple) {
         lock.lock();
         try {
             if (channelEpoch != epoch || channel == null) {
                 return List.of();
             }
-            boolean slow = !(unconfirmed.pace() instanceof SendPace.FullSpeed);
-            List<OutgoingMessage> completed = unconfirmed.acked(sequence, multiple);
-            answered = true;
-            if (slow && unconfirmed.pace() instanceof SendPace.FullSpeed) {
+            boolean wasThrottled = !(unconfirmed.pace() instanceof SendPace.FullSpeed);
+            List<OutgoingMessage> completed = unconfirmed.onAck(sequence, multiple);
+            hasAnswer = true;
+            if (wasThrottled && unconfirmed.pace() instanceof SendPace.FullSpeed) {
                 LOG.info(
                         "sending at full speed again, {} reordered so far",
                         unconfirmed.stats(epoch).reordered());
             }
-            wake();
+            signalWaiters();
             return completed;
         } finally {
             lock.unlock();
@@ -198,28 +198,28 @@ final class SendWindow {
      * caller thus logs a full queue only once.
      */
     @Nullable
-    OutgoingMessage nacked(long channelEpoch, long sequence, boolean multiple) {
+    OutgoingMessage onNack(long channelEpoch, long sequence, boolean multiple) {
         lock.lock();
         try {
             if (channelEpoch != epoch || channel == null) {
                 return null;
             }
             boolean wasFullSpeed = unconfirmed.pace() instanceof SendPace.FullSpeed;
-            OutgoingMessage refused = unconfirmed.nacked(sequence, multiple);
-            answered = true;
-            wake();
-            return wasFullSpeed ? refused : null;
+            OutgoingMessage firstNacked = unconfirmed.onNack(sequence, multiple);
+            hasAnswer = true;
+            signalWaiters();
+            return wasFullSpeed ? firstNacked : null;
         } finally {
             lock.unlock();
         }
     }
 
     /** Records that RabbitMQ returned a message as unroutable. Its confirm follows. */
-    void returned(long channelEpoch, Target target, @Nullable String id, String reason) {
+    void onReturn(long channelEpoch, PublishTarget target, @Nullable String id, String reason) {
         lock.lock();
         try {
             if (channelEpoch == epoch) {
-                unconfirmed.returned(target, id, reason);
+                unconfirmed.onReturn(target, id, reason);
             }
         } finally {
             lock.unlock();
@@ -227,29 +227,29 @@ final class SendWindow {
     }
 
     /** Handles a closed channel. Returns the messages that RabbitMQ refused by closing it. */
-    List<OutgoingMessage> lost(long channelEpoch, ShutdownSignalException cause) {
+    List<OutgoingMessage> onChannelLost(long channelEpoch, ShutdownSignalException cause) {
         lock.lock();
         try {
             if (channelEpoch != epoch || channel == null) {
                 return List.of();
             }
             channel = null;
-            String reason = CloseReasons.reason(cause);
+            String reason = CloseReasons.describe(cause);
             // RabbitMQ may have closed the channel because of an exchange, which it names, or because it rejected a
             // message, which it does not identify.
-            String exchange = CloseReasons.refusedExchange(cause);
-            boolean rejected = CloseReasons.isOverMessage(cause);
-            if (!exchange.isEmpty() || rejected) {
+            String refusedExchange = CloseReasons.refusedExchange(cause);
+            boolean isMessageRejected = CloseReasons.isMessageRejected(cause);
+            if (!refusedExchange.isEmpty() || isMessageRejected) {
                 LOG.warn("RabbitMQ refuses what is sent: {}", reason);
             }
             // A rejection shows that RabbitMQ works. Count it as an answer, which resets the reconnect backoff.
-            answered |= rejected;
+            hasAnswer |= isMessageRejected;
             // A sender that waits for missing exchanges passes "" as the refused exchange, so that all messages are
             // resent.
-            List<OutgoingMessage> completed = rejected
-                    ? unconfirmed.lostByRejection(CloseReasons.refusal(reason))
-                    : unconfirmed.lost(waitForExchange ? "" : exchange, reason);
-            changed.signalAll();
+            List<OutgoingMessage> completed = isMessageRejected
+                    ? unconfirmed.onChannelLostByRejection(CloseReasons.describeRejection(reason))
+                    : unconfirmed.onChannelLost(waitForExchange ? "" : refusedExchange, reason);
+            stateChanged.signalAll();
             return completed;
         } finally {
             lock.unlock();
@@ -257,11 +257,11 @@ final class SendWindow {
     }
 
     /** Records the start or end of a RabbitMQ resource alarm. */
-    void blocked(boolean value) {
+    void setBlocked(boolean isBlocked) {
         lock.lock();
         try {
-            blocked = value;
-            wake();
+            blocked = isBlocked;
+            signalWaiters();
         } finally {
             lock.unlock();
         }
@@ -269,7 +269,7 @@ final class SendWindow {
 
     /** Returns whether RabbitMQ has confirmed, nacked or rejected a message on the latest channel. */
     boolean wasAnswered() {
-        return answered;
+        return hasAnswer;
     }
 
     SenderStats stats() {
@@ -287,7 +287,7 @@ final class SendWindow {
      * @return the messages without an answer; null if the window was already closed
      */
     @Nullable
-    List<OutgoingMessage> close(long nanos) {
+    List<OutgoingMessage> close(long timeoutNanos) {
         lock.lock();
         try {
             if (closing) {
@@ -295,43 +295,43 @@ final class SendWindow {
             }
             closing = true;
             notFull.signalAll();
-            awaitEmpty(nanos);
+            awaitEmpty(timeoutNanos);
             closed = true;
             channel = null;
-            changed.signalAll();
-            return unconfirmed.abandon();
+            stateChanged.signalAll();
+            return unconfirmed.clearAndGetUnanswered();
         } finally {
             lock.unlock();
         }
     }
 
     /** Wakes a thread that can proceed. Resends take priority over new messages. */
-    private void wake() {
-        if (unconfirmed.pending() > 0 || closing) {
-            changed.signalAll();
-        } else if (mayWrite() && unconfirmed.hasCapacity()) {
+    private void signalWaiters() {
+        if (unconfirmed.pendingCount() > 0 || closing) {
+            stateChanged.signalAll();
+        } else if (canWrite() && unconfirmed.hasCapacity()) {
             notFull.signal();
         }
     }
 
-    private boolean mayWrite() {
+    private boolean canWrite() {
         return !writing && !blocked;
     }
 
-    private void awaitPause(long nanos) throws InterruptedException {
+    private void awaitPause(long timeoutNanos) throws InterruptedException {
         long startEpoch = epoch;
-        long left = nanos;
-        while (left > 0 && channel != null && epoch == startEpoch && !closed) {
-            left = changed.awaitNanos(left);
+        long remainingNanos = timeoutNanos;
+        while (remainingNanos > 0 && channel != null && epoch == startEpoch && !closed) {
+            remainingNanos = stateChanged.awaitNanos(remainingNanos);
         }
-        unconfirmed.paused();
+        unconfirmed.onPauseElapsed();
     }
 
-    private void awaitEmpty(long nanos) {
-        long left = nanos;
+    private void awaitEmpty(long timeoutNanos) {
+        long remainingNanos = timeoutNanos;
         try {
-            while (left > 0 && !unconfirmed.isEmpty()) {
-                left = changed.awaitNanos(left);
+            while (remainingNanos > 0 && !unconfirmed.isEmpty()) {
+                remainingNanos = stateChanged.awaitNanos(remainingNanos);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

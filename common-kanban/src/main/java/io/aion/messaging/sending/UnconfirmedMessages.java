@@ -3,8 +3,8 @@ package io.aion.messaging.sending;
 import com.rabbitmq.client.AMQP;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.SenderStats;
-import io.aion.messaging.message.Target;
-import io.aion.messaging.sending.UnconfirmedMessages.OutgoingMessage.State;
+import io.aion.messaging.message.PublishTarget;
+import io.aion.messaging.sending.UnconfirmedMessages.OutgoingMessage.MessageState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,7 +26,7 @@ final class UnconfirmedMessages {
     /** A message on its way to RabbitMQ. Only the enclosing class changes it. */
     static final class OutgoingMessage {
 
-        enum State {
+        enum MessageState {
             /** Waits to be resent. */
             PENDING,
             /** Written, and not answered yet. */
@@ -35,19 +35,19 @@ final class UnconfirmedMessages {
             REFUSED
         }
 
-        final Target target;
+        final PublishTarget target;
         final AMQP.BasicProperties properties;
         final byte[] body;
         final CompletableFuture<Void> confirmed = new CompletableFuture<>();
-        State state = State.PENDING;
+        MessageState state = MessageState.PENDING;
         /** Why the message is undeliverable. Set when RabbitMQ returns the message, which precedes its confirm. */
         @Nullable
-        String refusal;
+        String refusalReason;
 
         private long sequence;
         private boolean overtaken;
 
-        OutgoingMessage(Target target, AMQP.BasicProperties properties, byte[] body) {
+        OutgoingMessage(PublishTarget target, AMQP.BasicProperties properties, byte[] body) {
             this.target = target;
             this.properties = properties;
             this.body = body;
@@ -57,38 +57,38 @@ final class UnconfirmedMessages {
          * Completes the future. Call this method without a lock, because the future runs its callbacks on this thread.
          */
         void complete() {
-            if (state == State.CONFIRMED) {
+            if (state == MessageState.CONFIRMED) {
                 confirmed.complete(null);
             } else {
-                confirmed.completeExceptionally(new KanbanRefused(String.valueOf(refusal)));
+                confirmed.completeExceptionally(new KanbanRefused(String.valueOf(refusalReason)));
             }
         }
 
         private boolean isDone() {
-            return state == State.CONFIRMED || state == State.REFUSED;
+            return state == MessageState.CONFIRMED || state == MessageState.REFUSED;
         }
 
-        private boolean isAnsweredBy(long answered, boolean multiple) {
-            return state == State.IN_FLIGHT && (sequence == answered || (multiple && sequence < answered));
+        private boolean isAnsweredBy(long answeredSequence, boolean multiple) {
+            return state == MessageState.IN_FLIGHT && (sequence == answeredSequence || (multiple && sequence < answeredSequence));
         }
     }
 
     /** The total body size at which new messages must wait. It bounds the heap use while a queue is full. */
-    private static final int FULL_BYTES = 1 << 20;
+    private static final int MAX_BODY_BYTES_TOTAL = 1 << 20;
 
     private final Deque<OutgoingMessage> messages = new ArrayDeque<>();
-    private final SendPace.Rules rules;
+    private final SendPace.PaceLimits paceLimits;
     private final boolean waitForRoute;
     private SendPace pace;
-    private long bytes;
-    private int pending;
-    private int inFlight;
+    private long totalBodyBytes;
+    private int pendingCount;
+    private int inFlightCount;
 
-    private long confirmed;
-    private long refused;
-    private long nacked;
-    private long resent;
-    private long reordered;
+    private long confirmedCount;
+    private long refusedCount;
+    private long nackedCount;
+    private long resentCount;
+    private long reorderedCount;
 
     /**
      * Creates an empty list.
@@ -96,34 +96,34 @@ final class UnconfirmedMessages {
      * @param waitForRoute whether to resend an unroutable message instead of refusing it. AION declares an exchange
      *     shortly before its first binding, so a message can be unroutable for a moment
      */
-    UnconfirmedMessages(SendPace.Rules rules, boolean waitForRoute) {
+    UnconfirmedMessages(SendPace.PaceLimits paceLimits, boolean waitForRoute) {
         this.waitForRoute = waitForRoute;
-        this.rules = rules;
-        pace = rules.start();
+        this.paceLimits = paceLimits;
+        pace = paceLimits.initialState();
     }
 
     /** Returns whether a new message may be sent now. */
     boolean hasCapacity() {
-        return pending == 0 && messages.size() < pace.inFlight() && bytes < FULL_BYTES;
+        return pendingCount == 0 && messages.size() < pace.maxInFlight() && totalBodyBytes < MAX_BODY_BYTES_TOTAL;
     }
 
     /** Registers a message before its first write. */
     void register(OutgoingMessage message, long sequence) {
         messages.addLast(message);
-        bytes += message.body.length;
-        message.state = State.IN_FLIGHT;
+        totalBodyBytes += message.body.length;
+        message.state = MessageState.IN_FLIGHT;
         message.sequence = sequence;
-        inFlight++;
+        inFlightCount++;
     }
 
     /** Forgets a message that could not be written. */
     void withdraw(OutgoingMessage message) {
         if (messages.remove(message)) {
-            bytes -= message.body.length;
-            if (message.state == State.IN_FLIGHT) {
-                inFlight--;
-            } else if (message.state == State.PENDING) {
-                pending--;
+            totalBodyBytes -= message.body.length;
+            if (message.state == MessageState.IN_FLIGHT) {
+                inFlightCount--;
+            } else if (message.state == MessageState.PENDING) {
+                pendingCount--;
             }
         }
     }
@@ -133,20 +133,20 @@ final class UnconfirmedMessages {
      *
      * @param multiple whether it also covers all lower sequence numbers
      */
-    List<OutgoingMessage> acked(long sequence, boolean multiple) {
-        List<OutgoingMessage> completed = new ArrayList<>(multiple ? inFlight : 1);
-        boolean unrouted = false;
+    List<OutgoingMessage> onAck(long sequence, boolean multiple) {
+        List<OutgoingMessage> completed = new ArrayList<>(multiple ? inFlightCount : 1);
+        boolean hasUnroutable = false;
         for (OutgoingMessage message : messages) {
             if (!message.isAnsweredBy(sequence, multiple)) {
                 continue;
             }
-            if (message.refusal == null) {
+            if (message.refusalReason == null) {
                 confirm(message);
                 completed.add(message);
             } else if (waitForRoute) {
-                unrouted = true;
-                message.refusal = null;
-                toPending(message);
+                hasUnroutable = true;
+                message.refusalReason = null;
+                markForResend(message);
             } else {
                 refuse(message);
                 completed.add(message);
@@ -155,8 +155,8 @@ final class UnconfirmedMessages {
                 break;
             }
         }
-        if (unrouted) {
-            pace = pace.nacked();
+        if (hasUnroutable) {
+            pace = pace.afterNack();
         }
         removeDone();
         return completed;
@@ -164,29 +164,29 @@ final class UnconfirmedMessages {
 
     /** Applies a nack, which means a full queue. Returns the first message that it covers, if any. */
     @Nullable
-    OutgoingMessage nacked(long sequence, boolean multiple) {
+    OutgoingMessage onNack(long sequence, boolean multiple) {
         OutgoingMessage first = null;
         for (OutgoingMessage message : messages) {
             if (message.isAnsweredBy(sequence, multiple)) {
                 first = first == null ? message : first;
-                nacked++;
-                toPending(message);
+                nackedCount++;
+                markForResend(message);
             }
         }
         if (first != null) {
-            pace = pace.nacked();
+            pace = pace.afterNack();
         }
         return first;
     }
 
     /** Records that RabbitMQ returned a message as unroutable. Its confirm follows. */
-    void returned(Target target, @Nullable String id, String reason) {
+    void onReturn(PublishTarget target, @Nullable String id, String reason) {
         for (OutgoingMessage message : messages) {
-            if (message.state == State.IN_FLIGHT
-                    && message.refusal == null
+            if (message.state == MessageState.IN_FLIGHT
+                    && message.refusalReason == null
                     && message.target.equals(target)
                     && (id == null || id.equals(message.properties.getMessageId()))) {
-                message.refusal = reason;
+                message.refusalReason = reason;
                 return;
             }
         }
@@ -198,26 +198,26 @@ final class UnconfirmedMessages {
      * @param refusedExchange the exchange that caused RabbitMQ to close the channel, or empty
      * @return the messages for that exchange, which are refused instead
      */
-    List<OutgoingMessage> lost(String refusedExchange, String reason) {
-        return lost(m -> !refusedExchange.isEmpty() && m.target.exchange().equals(refusedExchange), reason);
+    List<OutgoingMessage> onChannelLost(String refusedExchange, String reason) {
+        return onChannelLost(m -> !refusedExchange.isEmpty() && m.target.exchange().equals(refusedExchange), reason);
     }
 
     /**
      * Handles a channel that RabbitMQ closed because of a message that it does not identify. If only one message was in
      * flight, refuses and returns that message. Otherwise the messages are resent one at a time to find the culprit.
      */
-    List<OutgoingMessage> lostByRejection(String reason) {
-        boolean found = inFlight == 1;
-        if (!found) {
-            pace = rules.oneAtATime();
+    List<OutgoingMessage> onChannelLostByRejection(String reason) {
+        boolean isCulpritKnown = inFlightCount == 1;
+        if (!isCulpritKnown) {
+            pace = paceLimits.oneAtATime();
         }
-        return lost(any -> found, reason);
+        return onChannelLost(message -> isCulpritKnown, reason);
     }
 
     @Nullable
     OutgoingMessage oldestPending() {
         for (OutgoingMessage message : messages) {
-            if (message.state == State.PENDING) {
+            if (message.state == MessageState.PENDING) {
                 return message;
             }
         }
@@ -226,36 +226,36 @@ final class UnconfirmedMessages {
 
     /** Registers a pending message before it is resent. */
     void registerResend(OutgoingMessage message, long sequence) {
-        message.state = State.IN_FLIGHT;
+        message.state = MessageState.IN_FLIGHT;
         message.sequence = sequence;
-        pending--;
-        inFlight++;
-        resent++;
+        pendingCount--;
+        inFlightCount++;
+        resentCount++;
     }
 
     /** Returns the current pace, and ends the draining state once nothing is in flight. */
     SendPace pace() {
-        if (pace instanceof SendPace.Draining draining && inFlight == 0) {
-            pace = draining.drained();
+        if (pace instanceof SendPace.Draining draining && inFlightCount == 0) {
+            pace = draining.afterDrain();
         }
         return pace;
     }
 
     /** Records that the pause of {@link SendPace.OneAtATime} has elapsed. */
-    void paused() {
-        if (pace instanceof SendPace.OneAtATime single) {
-            pace = single.paused();
+    void onPauseElapsed() {
+        if (pace instanceof SendPace.OneAtATime oneAtATime) {
+            pace = oneAtATime.afterPause();
         }
     }
 
     /** Forgets all messages, and returns those without an answer. */
-    List<OutgoingMessage> abandon() {
+    List<OutgoingMessage> clearAndGetUnanswered() {
         List<OutgoingMessage> unanswered =
                 messages.stream().filter(m -> !m.isDone()).toList();
         messages.clear();
-        bytes = 0;
-        pending = 0;
-        inFlight = 0;
+        totalBodyBytes = 0;
+        pendingCount = 0;
+        inFlightCount = 0;
         return unanswered;
     }
 
@@ -263,30 +263,30 @@ final class UnconfirmedMessages {
         return messages.isEmpty();
     }
 
-    int pending() {
-        return pending;
+    int pendingCount() {
+        return pendingCount;
     }
 
-    int inFlight() {
-        return inFlight;
+    int inFlightCount() {
+        return inFlightCount;
     }
 
-    SenderStats stats(long connects) {
-        int open = pending + inFlight;
+    SenderStats stats(long channelCount) {
+        int outstanding = pendingCount + inFlightCount;
         return new SenderStats(
-                confirmed + refused + open, confirmed, refused, nacked, resent, reordered, connects, open);
+                confirmedCount + refusedCount + outstanding, confirmedCount, refusedCount, nackedCount, resentCount, reorderedCount, channelCount, outstanding);
     }
 
-    private List<OutgoingMessage> lost(Predicate<OutgoingMessage> isRefused, String reason) {
+    private List<OutgoingMessage> onChannelLost(Predicate<OutgoingMessage> isRefused, String reason) {
         List<OutgoingMessage> completed = new ArrayList<>();
         for (OutgoingMessage message : messages) {
-            if (message.state == State.IN_FLIGHT && isRefused.test(message)) {
-                message.refusal = reason;
+            if (message.state == MessageState.IN_FLIGHT && isRefused.test(message)) {
+                message.refusalReason = reason;
                 refuse(message);
                 completed.add(message);
-            } else if (message.state == State.IN_FLIGHT) {
-                message.refusal = null;
-                toPending(message);
+            } else if (message.state == MessageState.IN_FLIGHT) {
+                message.refusalReason = null;
+                markForResend(message);
             }
         }
         removeDone();
@@ -294,48 +294,48 @@ final class UnconfirmedMessages {
     }
 
     private void confirm(OutgoingMessage message) {
-        message.state = State.CONFIRMED;
-        inFlight--;
-        confirmed++;
-        pace = pace.confirmed();
+        message.state = MessageState.CONFIRMED;
+        inFlightCount--;
+        confirmedCount++;
+        pace = pace.afterConfirm();
         // This message has overtaken any earlier one for the same target that still waits to be resent.
-        if (pending > 0) {
+        if (pendingCount > 0) {
             messages.stream()
                     .takeWhile(earlier -> earlier != message)
-                    .filter(earlier -> earlier.state == State.PENDING && earlier.target.equals(message.target))
+                    .filter(earlier -> earlier.state == MessageState.PENDING && earlier.target.equals(message.target))
                     .forEach(this::markOvertaken);
         }
     }
 
     private void refuse(OutgoingMessage message) {
-        message.state = State.REFUSED;
-        inFlight--;
-        refused++;
+        message.state = MessageState.REFUSED;
+        inFlightCount--;
+        refusedCount++;
     }
 
     /**
      * Marks a message for resending. It counts as reordered if a later one for the same target is already confirmed.
      */
-    private void toPending(OutgoingMessage message) {
-        message.state = State.PENDING;
-        inFlight--;
-        pending++;
+    private void markForResend(OutgoingMessage message) {
+        message.state = MessageState.PENDING;
+        inFlightCount--;
+        pendingCount++;
         if (messages.stream()
                 .dropWhile(earlier -> earlier != message)
-                .anyMatch(later -> later.state == State.CONFIRMED && later.target.equals(message.target))) {
+                .anyMatch(later -> later.state == MessageState.CONFIRMED && later.target.equals(message.target))) {
             markOvertaken(message);
         }
     }
 
     private void markOvertaken(OutgoingMessage message) {
-        reordered += message.overtaken ? 0 : 1;
+        reorderedCount += message.overtaken ? 0 : 1;
         message.overtaken = true;
     }
 
     /** Removes completed messages only from the head, because later ones are needed to detect reordering. */
     private void removeDone() {
         while (!messages.isEmpty() && messages.getFirst().isDone()) {
-            bytes -= messages.removeFirst().body.length;
+            totalBodyBytes -= messages.removeFirst().body.length;
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.aion.messaging.state;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.JsonValues;
 import io.aion.kanban.KanbanLimits;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ public record JournalRecord(
         Map<String, @Nullable String> state,
         Map<String, @Nullable String> timers,
         String handled,
-        @Nullable Unsent unsent,
+        @Nullable UnsentOutputs unsent,
         String sent) {
 
     /**
@@ -36,15 +36,15 @@ public record JournalRecord(
      * @param left when the handler returned, in epoch microseconds
      * @param outputs empty if the handler produced no output. A receipt then tells the log that the input was handled
      */
-    public record Unsent(
+    public record UnsentOutputs(
             String id, String flow, String traceparent, long entered, long left, List<StoredOutput> outputs) {}
 
     /** An output with its routing key. */
     public record StoredOutput(String key, String body) {}
 
     /** Returns a copy with the ID of the handled kanban and its outputs. */
-    public JournalRecord with(String kanban, @Nullable Unsent outputs) {
-        return new JournalRecord(state, timers, kanban, outputs, sent);
+    public JournalRecord withHandled(String kanbanId, @Nullable UnsentOutputs outputs) {
+        return new JournalRecord(state, timers, kanbanId, outputs, sent);
     }
 
     static JournalRecord of(Map<String, @Nullable String> state, Map<String, @Nullable String> timers) {
@@ -56,13 +56,13 @@ public record JournalRecord(
         try {
             return JsonValues.read(line) instanceof Map<?, ?> fields
                     ? Optional.of(new JournalRecord(
-                            texts(fields.get("state")),
-                            texts(fields.get("timers")),
-                            text(fields, "handled"),
-                            fields.get("unsent") instanceof Map<?, ?> unsent ? unsent(unsent) : null,
-                            text(fields, "sent")))
+                            toStringMap(fields.get("state")),
+                            toStringMap(fields.get("timers")),
+                            stringField(fields, "handled"),
+                            fields.get("unsent") instanceof Map<?, ?> unsent ? parseUnsent(unsent) : null,
+                            stringField(fields, "sent")))
                     : Optional.empty();
-        } catch (BadKanban ignored) {
+        } catch (InvalidKanbanException ignored) {
             return Optional.empty();
         }
     }
@@ -89,21 +89,21 @@ public record JournalRecord(
         return JsonValues.write("record", fields, KanbanLimits.GRPC);
     }
 
-    private static Unsent unsent(Map<?, ?> fields) {
+    private static UnsentOutputs parseUnsent(Map<?, ?> fields) {
         List<?> outputs = fields.get("outputs") instanceof List<?> list ? list : List.of();
-        return new Unsent(
-                text(fields, "id"),
-                text(fields, "flow"),
-                text(fields, "traceparent"),
+        return new UnsentOutputs(
+                stringField(fields, "id"),
+                stringField(fields, "flow"),
+                stringField(fields, "traceparent"),
                 fields.get("entered") instanceof Long entered ? entered : 0,
                 fields.get("left") instanceof Long left ? left : 0,
                 outputs.stream()
-                        .map(JournalRecord::texts)
-                        .map(output -> new StoredOutput(text(output, "key"), text(output, "body")))
+                        .map(JournalRecord::toStringMap)
+                        .map(output -> new StoredOutput(stringField(output, "key"), stringField(output, "body")))
                         .toList());
     }
 
-    private static Map<String, @Nullable String> texts(@Nullable Object object) {
+    private static Map<String, @Nullable String> toStringMap(@Nullable Object object) {
         Map<String, @Nullable String> texts = new HashMap<>();
         if (object instanceof Map<?, ?> map) {
             map.forEach((name, value) -> texts.put(String.valueOf(name), value == null ? null : value.toString()));
@@ -111,7 +111,7 @@ public record JournalRecord(
         return texts;
     }
 
-    private static String text(Map<?, ?> fields, String name) {
+    private static String stringField(Map<?, ?> fields, String name) {
         return fields.get(name) instanceof String text ? text : "";
     }
 }

@@ -2,7 +2,7 @@ package io.aion.messaging.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.JsonValues;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
@@ -22,37 +22,37 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateChanges implements State {
 
-    private static final int MAX_NAME = 255;
+    private static final int MAX_NAME_BYTES = 255;
     /**
      * The exclusive upper limit of a timer's time. A timer is stored as a UUIDv7, which has 48 bits for milliseconds.
      */
-    private static final Instant END_OF_TIME = Instant.ofEpochMilli(1L << 48);
+    private static final Instant TIMER_TIME_LIMIT = Instant.ofEpochMilli(1L << 48);
 
-    private final Map<String, String> stored;
-    private final String timer;
-    private final Instant time;
+    private final Map<String, String> committedValues;
+    private final String firedTimerName;
+    private final Instant eventTime;
     /** The changed entries as JSON, by name. Null marks a deletion. */
-    private final Map<String, @Nullable String> values = new HashMap<>();
+    private final Map<String, @Nullable String> changedValues = new HashMap<>();
     /** The changed timers, by name. The value is a UUIDv7 that encodes the due time, or null for a cancelled timer. */
-    private final Map<String, @Nullable String> timers = new HashMap<>();
+    private final Map<String, @Nullable String> changedTimers = new HashMap<>();
 
     /**
      * Creates an empty set of changes.
      *
-     * @param stored the committed values as JSON
-     * @param timer the name of the timer that triggered the call, or empty
-     * @param time the event time of the call
+     * @param committedValues the committed values as JSON
+     * @param firedTimerName the name of the timer that triggered the call, or empty
+     * @param eventTime the event time of the call
      */
-    public StateChanges(Map<String, String> stored, String timer, Instant time) {
-        this.stored = stored;
-        this.timer = timer;
-        this.time = time;
+    public StateChanges(Map<String, String> committedValues, String firedTimerName, Instant eventTime) {
+        this.committedValues = committedValues;
+        this.firedTimerName = firedTimerName;
+        this.eventTime = eventTime;
     }
 
     @Override
     public @Nullable Object get(String name) {
-        String text = json(name);
-        return text == null ? null : JsonValues.read(text.getBytes(UTF_8));
+        String json = currentJson(name);
+        return json == null ? null : JsonValues.read(json.getBytes(UTF_8));
     }
 
     @Override
@@ -60,63 +60,63 @@ public final class StateChanges implements State {
         try {
             byte[] json = JsonValues.write(checkName(name), value, KanbanLimits.STANDARD);
             KanbanLimits.STANDARD.checkBytes(json.length);
-            values.put(name, new String(json, UTF_8));
-        } catch (BadKanban e) {
+            changedValues.put(name, new String(json, UTF_8));
+        } catch (InvalidKanbanException e) {
             throw new KanbanRefused("the state's entry '" + name + "' must fit into a kanban: " + e.reason());
         }
     }
 
     @Override
     public void delete(String name) {
-        values.put(checkName(name), null);
+        changedValues.put(checkName(name), null);
     }
 
     @Override
     public List<String> names() {
-        return Stream.concat(stored.keySet().stream(), values.keySet().stream())
-                .filter(name -> json(name) != null)
+        return Stream.concat(committedValues.keySet().stream(), changedValues.keySet().stream())
+                .filter(name -> currentJson(name) != null)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
     /** Sets or replaces a timer. During a timer call, the due time must be later than that of the timer that fired. */
-    public void setTimer(String name, Instant at) {
-        if (at.isBefore(Instant.EPOCH) || !at.isBefore(END_OF_TIME)) {
+    public void setTimer(String name, Instant dueTime) {
+        if (dueTime.isBefore(Instant.EPOCH) || !dueTime.isBefore(TIMER_TIME_LIMIT)) {
             throw new KanbanRefused("the time of the timer '" + name + "' must be from 1970 to the year 9999");
         }
-        if (!timer.isEmpty() && at.toEpochMilli() <= time.toEpochMilli()) {
+        if (!firedTimerName.isEmpty() && dueTime.toEpochMilli() <= eventTime.toEpochMilli()) {
             throw new KanbanRefused("the call of a timer can only set later ones, but '" + name + "' is not later");
         }
         // A fixed clock puts the due time into the UUIDv7.
-        timers.put(checkName(name), KanbanId.first(Clock.fixed(at, ZoneOffset.UTC)));
+        changedTimers.put(checkName(name), KanbanId.newFlowId(Clock.fixed(dueTime, ZoneOffset.UTC)));
     }
 
     /** Removes the timer with this name, if there is one. */
     public void cancelTimer(String name) {
-        timers.put(checkName(name), null);
+        changedTimers.put(checkName(name), null);
     }
 
     /**
      * Returns all changes as a journal record.
      *
-     * @param timerCall whether a stored timer triggered the call. The record then removes that timer, unless the
+     * @param isTimerCall whether a stored timer triggered the call. The record then removes that timer, unless the
      *     handler has set it again
      */
-    public JournalRecord record(boolean timerCall) {
-        if (timerCall) {
-            timers.putIfAbsent(timer, null);
+    public JournalRecord toRecord(boolean isTimerCall) {
+        if (isTimerCall) {
+            changedTimers.putIfAbsent(firedTimerName, null);
         }
-        return JournalRecord.of(values, timers);
+        return JournalRecord.of(changedValues, changedTimers);
     }
 
-    private @Nullable String json(String name) {
-        return values.containsKey(name) ? values.get(name) : stored.get(name);
+    private @Nullable String currentJson(String name) {
+        return changedValues.containsKey(name) ? changedValues.get(name) : committedValues.get(name);
     }
 
     private static String checkName(String name) {
-        if (name.isEmpty() || name.getBytes(UTF_8).length > MAX_NAME) {
-            throw new KanbanRefused("the name of an entry or a timer must be a text of 1 to " + MAX_NAME + " bytes");
+        if (name.isEmpty() || name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
+            throw new KanbanRefused("the name of an entry or a timer must be a text of 1 to " + MAX_NAME_BYTES + " bytes");
         }
         return name;
     }

@@ -39,9 +39,9 @@ class ChannelRecoveryTest {
                 List<Future<?>> closers = IntStream.range(0, CLOSERS)
                         .<Future<?>>mapToObj(closer -> pool.submit(() -> {
                             together.await();
-                            BrokerConnection.abort(channel);
+                            BrokerConnection.abortChannel(channel);
                             // The number may be another's from now on.
-                            BrokerConnection.abort(connection.createChannel());
+                            BrokerConnection.abortChannel(connection.createChannel());
                             return true;
                         }))
                         .toList();
@@ -63,9 +63,9 @@ class ChannelRecoveryTest {
             CountDownLatch third = new CountDownLatch(1);
             CountDownLatch stopped = new CountDownLatch(1);
             Backoff backoff = new Backoff(Duration.ofMillis(1), Duration.ofMillis(1), 2);
-            ChannelRecovery recovery = ChannelRecovery.start("test", connection, backoff, new ChannelRecovery.User() {
+            ChannelRecovery recovery = ChannelRecovery.start("test", connection, backoff, new ChannelRecovery.ChannelUser() {
                 @Override
-                public boolean use(Channel channel, long epoch) throws InterruptedException {
+                public boolean useChannel(Channel channel, long epoch) throws InterruptedException {
                     channels.add(channel);
                     if (channels.size() < 3) {
                         throw new OutOfMemoryError("using it");
@@ -76,7 +76,7 @@ class ChannelRecoveryTest {
                 }
 
                 @Override
-                public void unusable(String reason) {
+                public void onChannelFailure(String reason) {
                     reasons.add(reason);
                     throw new OutOfMemoryError("saying so");
                 }

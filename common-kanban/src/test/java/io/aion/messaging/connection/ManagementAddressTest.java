@@ -24,7 +24,7 @@ class ManagementAddressTest {
     }
 
     private static String api(String url) {
-        return new ManagementAddress(URI.create(url)).api().toString();
+        return new ManagementAddress(URI.create(url)).apiUrl().toString();
     }
 
     private static String user(String url) {

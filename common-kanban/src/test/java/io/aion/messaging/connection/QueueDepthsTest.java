@@ -39,7 +39,7 @@ class QueueDepthsTest {
             assertThat(depths.read(channel, QUEUE)).isEmpty();
             later.set(Duration.ofSeconds(2).toNanos());
             BrokerScene.soon().until(() -> depths.read(channel, QUEUE).equals(Optional.of(new Depth(0, 0))));
-            assertThat(QueueDepths.left(channel, QUEUE))
+            assertThat(QueueDepths.readWhileConsuming(channel, QUEUE))
                     .as("without a consumer")
                     .isEmpty();
 
@@ -57,7 +57,7 @@ class QueueDepthsTest {
 
             channel.basicQos(1);
             channel.basicConsume(QUEUE, false, (tag, delivery) -> {}, tag -> {});
-            BrokerScene.soon().until(() -> QueueDepths.left(channel, QUEUE).orElse(-1) == 0);
+            BrokerScene.soon().until(() -> QueueDepths.readWhileConsuming(channel, QUEUE).orElse(-1) == 0);
         }
     }
 }

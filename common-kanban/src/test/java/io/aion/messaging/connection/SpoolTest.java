@@ -20,26 +20,26 @@ class SpoolTest {
     @Test
     void bodiesBeyondTheLimitWaitInFilesThatEndWithThem(@TempDir Path folder) throws IOException {
         Spool spool = new Spool(2 * MIB, folder);
-        List<Spool.Body> kept =
-                IntStream.range(0, 12).mapToObj(i -> spool.keep(body(i))).toList();
+        List<Spool.SpooledBody> kept =
+                IntStream.range(0, 12).mapToObj(i -> spool.store(body(i))).toList();
         assertThat(openFiles(folder)).isEqualTo(2);
         assertThat(folder).isEmptyDirectory();
 
         for (int i = 0; i < kept.size(); i++) {
-            assertThat(Arrays.equals(kept.get(i).take(), body(i))).isTrue();
+            assertThat(Arrays.equals(kept.get(i).readAndRelease(), body(i))).isTrue();
             kept.get(i).release();
         }
 
-        spool.keep(body(0));
-        spool.keep(body(1));
+        spool.store(body(0));
+        spool.store(body(1));
         assertThat(openFiles(folder)).isZero();
     }
 
     @Test
     void anAbandonedBodyCanStillBeRead(@TempDir Path folder) {
         Spool spool = new Spool(1, folder);
-        spool.keep(body(0));
-        Spool.Body second = spool.keep(body(1));
+        spool.store(body(0));
+        Spool.SpooledBody second = spool.store(body(1));
         second.abandon();
         second.release();
         assertThat(second.bytes()).hasSize(MIB).endsWith(1);
@@ -48,10 +48,10 @@ class SpoolTest {
     @Test
     void bodiesInFilesAreDecodedOneAtATime(@TempDir Path folder) throws Exception {
         Spool spool = new Spool(1, folder);
-        spool.keep(body(0));
-        FutureTask<Byte> second = new FutureTask<>(() -> spool.keep(body(2)).decode(bytes -> bytes[0]));
+        spool.store(body(0));
+        FutureTask<Byte> second = new FutureTask<>(() -> spool.store(body(2)).decode(bytes -> bytes[0]));
 
-        boolean overlapped = spool.keep(body(1)).decode(first -> {
+        boolean overlapped = spool.store(body(1)).decode(first -> {
             Thread other = Thread.ofPlatform().start(second);
             await().until(() -> second.isDone() || other.getState() == Thread.State.WAITING);
             return second.isDone();
@@ -64,9 +64,9 @@ class SpoolTest {
     @Test
     void withoutAFolderTheyStayOnTheHeap(@TempDir Path folder) {
         Spool spool = new Spool(1, folder.resolve("missing"));
-        spool.keep(body(0));
+        spool.store(body(0));
         byte[] second = body(1);
-        assertThat(spool.keep(second).bytes()).isSameAs(second);
+        assertThat(spool.store(second).bytes()).isSameAs(second);
     }
 
     private static byte[] body(int fill) {

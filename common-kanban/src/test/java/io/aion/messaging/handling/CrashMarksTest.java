@@ -18,23 +18,23 @@ class CrashMarksTest {
     @Test
     void countsEachKanbanUntilItsEnd() {
         CrashMarks marks = new CrashMarks(folder.resolve("marks"));
-        assertThat(List.of(marks.begin("a"), marks.begin("a"), marks.begin("b")))
+        assertThat(List.of(marks.markAndCountCrashes("a"), marks.markAndCountCrashes("a"), marks.markAndCountCrashes("b")))
                 .containsExactly(1, 2, 1);
-        marks.end("a");
-        assertThat(marks.begin("a")).isEqualTo(1);
+        marks.removeMark("a");
+        assertThat(marks.markAndCountCrashes("a")).isEqualTo(1);
     }
 
     @Test
     void aBrokenMarkCountsAnew() throws IOException {
         CrashMarks marks = new CrashMarks(folder);
-        marks.begin("a");
+        marks.markAndCountCrashes("a");
         Path mark;
         try (Stream<Path> files = Files.list(folder)) {
             mark = files.findFirst().orElseThrow();
         }
         for (byte[] broken : new byte[][] {{}, {0}, {(byte) 0xff}, {'x'}}) {
             Files.write(mark, broken);
-            assertThat(List.of(marks.begin("a"), marks.begin("a"))).containsExactly(1, 2);
+            assertThat(List.of(marks.markAndCountCrashes("a"), marks.markAndCountCrashes("a"))).containsExactly(1, 2);
         }
     }
 }

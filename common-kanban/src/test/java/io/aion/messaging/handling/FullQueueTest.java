@@ -15,7 +15,7 @@ import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.SenderStats;
 import io.aion.messaging.connection.BrokerConnection;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.testing.OnRabbitMq;
@@ -121,9 +121,9 @@ class FullQueueTest {
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
             got.add(delivery.trail().id());
             if (got.size() == 1) {
-                delivery.park("on purpose");
+                delivery.deadLetter("on purpose");
             } else {
-                delivery.handled();
+                delivery.acknowledge();
             }
         })) {
             for (String id : List.of("a", "a", "last")) {
@@ -147,10 +147,10 @@ class FullQueueTest {
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
             got.add(delivery.trail().id());
             switch (got.size()) {
-                case 1 -> delivery.park("on purpose");
+                case 1 -> delivery.deadLetter("on purpose");
                 // Closes the channel.
-                case 2 -> delivery.giveBack();
-                default -> delivery.handled();
+                case 2 -> delivery.requeue();
+                default -> delivery.acknowledge();
             }
         })) {
             for (String id : List.of("a", "a")) {
@@ -238,7 +238,7 @@ class FullQueueTest {
         try {
             for (int i = 0; i < ALL; i++) {
                 Kanban kanban = Kanban.of(Map.of("i", i, "text", TEXT));
-                sender.send(Target.after("s", "k", 1), kanban, Trail.first("k" + i, "s", 1, 0));
+                sender.send(PublishTarget.onAfterExchange("s", "k", 1), kanban, Trail.first("k" + i, "s", 1, 0));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

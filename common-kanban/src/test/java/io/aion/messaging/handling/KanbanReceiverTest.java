@@ -84,7 +84,7 @@ class KanbanReceiverTest extends ServiceScene {
             assertThat(keyed(out, "left.1")).isEqualTo(BrokerScene.upTo(100));
             assertThat(keyed(out, "right.1")).isEqualTo(BrokerScene.upTo(100));
             Trail trail = TrailHeaders.read(out.get(3).getProps(), CLOCK);
-            assertThat(trail.id()).isEqualTo(KanbanId.derived("k1", "b", 1, 1));
+            assertThat(trail.id()).isEqualTo(KanbanId.derive("k1", "b", 1, 1));
             assertThat(trail.flow()).isEqualTo("k1");
             assertThat(trail.parents()).containsExactly("k1");
             assertThat(trail.service()).isEqualTo("b");
@@ -105,7 +105,7 @@ class KanbanReceiverTest extends ServiceScene {
         List<GetResponse> out = scene.drain(finished);
         assertThat(out)
                 .hasSizeBetween(1, 499)
-                .allMatch(m -> Names.isReceipt(m.getEnvelope().getRoutingKey()));
+                .allMatch(m -> Names.isReceiptKey(m.getEnvelope().getRoutingKey()));
         List<Trail> handled = out.stream()
                 .flatMap(m -> Receipt.read(m.getProps(), m.getBody()).stream())
                 .toList();
@@ -113,7 +113,7 @@ class KanbanReceiverTest extends ServiceScene {
                 .containsExactlyElementsOf(
                         BrokerScene.upTo(500).stream().map(i -> "k" + i).toList());
         assertThat(handled).allMatch(trail -> trail.service().equals("b") && trail.number() == 1);
-        assertThat(handled.getLast().id()).isEqualTo(KanbanId.derived("k499", "b", 1, 0));
+        assertThat(handled.getLast().id()).isEqualTo(KanbanId.derive("k499", "b", 1, 0));
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
@@ -131,10 +131,10 @@ class KanbanReceiverTest extends ServiceScene {
         }
         List<GetResponse> out = scene.drain(finished);
         assertThat(out).hasSizeBetween(2, 50);
-        assertThat(Names.isProgress(out.getFirst().getEnvelope().getRoutingKey()))
+        assertThat(Names.isProgressKey(out.getFirst().getEnvelope().getRoutingKey()))
                 .isTrue();
         assertThat(Progress.read(out.getFirst().getBody())).isEqualTo(new Progress("k0", "k0", 0, "tile 0"));
-        assertThat(Names.isProgress(out.getLast().getEnvelope().getRoutingKey()))
+        assertThat(Names.isProgressKey(out.getLast().getEnvelope().getRoutingKey()))
                 .isFalse();
     }
 
@@ -218,7 +218,7 @@ class KanbanReceiverTest extends ServiceScene {
     /** The input stays until the outputs are confirmed, and meanwhile the handler goes on with the next. */
     @Test
     void theInputIsAcknowledgedAfterItsOutputsAreConfirmed() throws Exception {
-        scene.channel.exchangeDelete(Names.after("b"));
+        scene.channel.exchangeDelete(Names.afterExchange("b"));
         scene.fill(queue, 0, 1);
         try (KanbanReceiver receiver = receiver(SETTINGS, _ -> {})) {
             soon().until(() -> sender.stats().sent() == 1 && sender.stats().connects() > 1);
@@ -264,8 +264,8 @@ class KanbanReceiverTest extends ServiceScene {
             List<Delivery> got = BrokerScene.shared();
             KanbanReader dying = scene.reader(queue, settings.reader(), got::add);
             soon().until(() -> got.size() == 2);
-            if (got.getFirst().repeated()) {
-                new CrashMarks(marks).begin("k0");
+            if (got.getFirst().isRedelivered()) {
+                new CrashMarks(marks).markAndCountCrashes("k0");
             }
             dying.close(Duration.ZERO);
         }

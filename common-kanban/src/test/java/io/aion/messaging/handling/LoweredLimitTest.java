@@ -49,7 +49,7 @@ class LoweredLimitTest {
             String queue = scene.before("b", 1);
             String finished = scene.after("b");
             byte[] body = KanbanCodec.toJson(LARGE);
-            scene.publish(queue, KanbanCodec.JSON, "large", body);
+            scene.publish(queue, KanbanCodec.JSON_CONTENT_TYPE, "large", body);
             scene.fill(queue, 1, 41);
             Set<Long> got = new HashSet<>();
             Map<String, GetResponse> dead;

@@ -34,7 +34,7 @@ class GivenUpTest extends SharedScene {
                 .expiration("60000")
                 .build();
         scene.channel.basicPublish("", queue, properties, "{broken".getBytes(StandardCharsets.UTF_8));
-        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, Delivery::handled)) {
+        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, Delivery::acknowledge)) {
             soon().until(() -> reader.stats().parked() == 1);
         }
         AMQP.BasicProperties parked = scene.drain(Names.DEAD, 1).getFirst().getProps();
@@ -60,7 +60,7 @@ class GivenUpTest extends SharedScene {
         List<GetResponse> parked;
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, d -> {
             got.add(d);
-            d.handled();
+            d.acknowledge();
         })) {
             soon().until(() -> got.size() == 2);
             parked = scene.drain(Names.DEAD, 5);
@@ -76,7 +76,7 @@ class GivenUpTest extends SharedScene {
                         r -> assertThat(r).contains("9437184 bytes, the limit is 8388608"),
                         r -> assertThat(r).contains("not a StatusKanban"));
         assertThat(parked).allSatisfy(m -> {
-            DeadHeaders.Dead dead = DeadHeaders.read(m.getProps().getHeaders());
+            DeadHeaders.FailureInfo dead = DeadHeaders.read(m.getProps().getHeaders());
             assertThat(dead.queue()).isEqualTo(queue);
             assertThat(dead.service()).isEqualTo("poison");
             assertThat(dead.number()).isEqualTo(3);
@@ -97,7 +97,7 @@ class GivenUpTest extends SharedScene {
                 .headers(Map.of("mine", "stays", "large", "x".repeat(130_900)))
                 .build();
         scene.channel.basicPublish("", queue, properties, "{broken".getBytes(StandardCharsets.UTF_8));
-        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, Delivery::handled)) {
+        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, Delivery::acknowledge)) {
             soon().until(() -> reader.stats().parked() == 1);
         }
         GetResponse dead = scene.drain(Names.DEAD, 1).getFirst();
@@ -112,12 +112,12 @@ class GivenUpTest extends SharedScene {
         List<Delivery> got = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, got::add)) {
             soon().until(() -> got.size() == 1);
-            got.getFirst().park("on purpose");
+            got.getFirst().deadLetter("on purpose");
             soon().until(() -> reader.stats().parked() == 1);
             sendAgain(scene.drain(Names.DEAD, 1).getFirst());
             soon().until(() -> got.size() == 2);
             assertThat(got.get(1).trail().id()).isEqualTo("a");
-            got.get(1).handled();
+            got.get(1).acknowledge();
         }
         assertThat(scene.host.countMessages(queue)).isZero();
     }
@@ -132,13 +132,13 @@ class GivenUpTest extends SharedScene {
             String id = delivery.trail().id();
             got.add(id);
             if (id.equals("a") && got.indexOf("a") == got.size() - 1) {
-                delivery.park("on purpose");
+                delivery.deadLetter("on purpose");
                 return;
             }
             if (id.equals("slow")) {
                 awaitOpen(lost);
             }
-            delivery.handled();
+            delivery.acknowledge();
         })) {
             // The first one opens the way for several at once.
             for (String id : List.of("first", "a", "slow")) {
@@ -175,7 +175,7 @@ class GivenUpTest extends SharedScene {
     private void sendAgain(GetResponse dead) throws IOException {
         Map<String, Object> headers = dead.getProps().getHeaders();
         AMQP.BasicProperties properties =
-                dead.getProps().builder().headers(DeadHeaders.without(headers)).build();
+                dead.getProps().builder().headers(DeadHeaders.removeFrom(headers)).build();
         scene.channel.basicPublish("", DeadHeaders.read(headers).queue(), properties, dead.getBody());
     }
 

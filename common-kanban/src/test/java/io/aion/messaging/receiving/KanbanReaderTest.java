@@ -38,9 +38,9 @@ class KanbanReaderTest extends SharedScene {
                             .withProcessNumber(2)
                             .withNextDeviceName("here")
                             .withConnectionKey("k"));
-            assertThat(delivery.number()).isEqualTo(2);
-            assertThat(delivery.repeated()).isFalse();
-            delivery.handled();
+            assertThat(delivery.instanceNumber()).isEqualTo(2);
+            assertThat(delivery.isRedelivered()).isFalse();
+            delivery.acknowledge();
         }
         assertThat(scene.host.countMessages(queue)).isZero();
     }
@@ -55,7 +55,7 @@ class KanbanReaderTest extends SharedScene {
             CompletableFuture<Boolean> reading = new CompletableFuture<>();
             try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
                 reading.complete(opened.join().isReading());
-                delivery.handled();
+                delivery.acknowledge();
             })) {
                 opened.complete(reader);
                 assertThat(reading.get(1, TimeUnit.MINUTES)).isTrue();
@@ -71,7 +71,7 @@ class KanbanReaderTest extends SharedScene {
             List<Delivery> got = BrokerScene.shared();
             KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, got::add);
             soon().until(() -> got.size() == 64);
-            got.getFirst().handled();
+            got.getFirst().acknowledge();
             soon().until(() -> got.size() == 65);
             reader.close(Duration.ZERO);
             assertThat(BrokerScene.handedOut(got))
@@ -110,7 +110,7 @@ class KanbanReaderTest extends SharedScene {
             scene.publish(queue, "application/json", "b", "{}");
             soon().until(() -> got.size() == 3);
             assertThat(reader.stats().duplicates()).isEqualTo(1);
-            got.forEach(Delivery::handled);
+            got.forEach(Delivery::acknowledge);
         }
         assertThat(scene.host.countMessages(queue)).isZero();
     }
@@ -122,10 +122,10 @@ class KanbanReaderTest extends SharedScene {
         List<Delivery> got = BrokerScene.shared();
         KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4), got::add);
         soon().until(() -> got.size() == 4);
-        got.getFirst().handled();
-        got.get(3).handled();
-        got.get(1).handled();
-        got.get(1).handled();
+        got.getFirst().acknowledge();
+        got.get(3).acknowledge();
+        got.get(1).acknowledge();
+        got.get(1).acknowledge();
         reader.close(Duration.ofMillis(100));
         soon().until(() -> scene.host.countMessages(queue) == 1);
         List<Delivery> rest = BrokerScene.shared();
@@ -142,18 +142,18 @@ class KanbanReaderTest extends SharedScene {
         List<Delivery> got = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4), got::add)) {
             soon().until(() -> reader.isReading() && got.size() == 4);
-            got.getFirst().handled();
+            got.getFirst().acknowledge();
             soon().until(() -> got.size() == 5);
             scene.host.closeConnections();
             scene.reconnect();
             // Kanban 1 is settled while nothing can be acknowledged, 2 to 4 after their second delivery.
-            got.get(1).handled();
+            got.get(1).acknowledge();
             soon().until(() -> reader.stats().subscriptions() >= 2);
             soon().until(() -> {
-                List.copyOf(got).forEach(Delivery::handled);
+                List.copyOf(got).forEach(Delivery::acknowledge);
                 return got.size() == 10;
             });
-            List.copyOf(got).forEach(Delivery::handled);
+            List.copyOf(got).forEach(Delivery::acknowledge);
             assertThat(BrokerScene.handedOut(got))
                     .as("each handed out once, in order")
                     .isEqualTo(BrokerScene.upTo(10));
@@ -172,7 +172,7 @@ class KanbanReaderTest extends SharedScene {
             if (got.size() == 2) {
                 throw new OutOfMemoryError("on purpose");
             }
-            delivery.handled();
+            delivery.acknowledge();
         })) {
             soon().until(() -> reader.stats().handled() == 3);
         }
@@ -186,7 +186,7 @@ class KanbanReaderTest extends SharedScene {
         String queue = Names.beforeQueue("late", 1);
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, d -> {
             got.add(d);
-            d.handled();
+            d.acknowledge();
         })) {
             scene.before("late", 1);
             scene.fill(queue, 0, 1);
@@ -209,10 +209,10 @@ class KanbanReaderTest extends SharedScene {
         List<Delivery> got = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, got::add)) {
             soon().until(() -> got.size() == 1);
-            assertThat(got.getFirst().foreign()).isTrue();
+            assertThat(got.getFirst().isForeign()).isTrue();
             assertThat(got.getFirst().kanban())
                     .isEqualTo(Kanban.of(Map.of("camera", 3)).withProcessNumber(1));
-            got.getFirst().handled();
+            got.getFirst().acknowledge();
         }
     }
 
@@ -223,7 +223,7 @@ class KanbanReaderTest extends SharedScene {
         List<Delivery> got = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, d -> {
             got.add(d);
-            d.handled();
+            d.acknowledge();
         })) {
             soon().until(() -> got.size() == 50);
             long before = System.nanoTime();
@@ -237,7 +237,7 @@ class KanbanReaderTest extends SharedScene {
     /** Whether so many were there and are settled; what comes meanwhile is left to the next look. */
     private static boolean settleAll(List<Delivery> got, int expected) {
         List<Delivery> now = List.copyOf(got);
-        now.forEach(Delivery::handled);
+        now.forEach(Delivery::acknowledge);
         return now.size() >= expected;
     }
 }

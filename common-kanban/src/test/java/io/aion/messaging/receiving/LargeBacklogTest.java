@@ -68,7 +68,7 @@ class LargeBacklogTest extends SharedScene {
                 System.out.println(all.stream()
                         .map(one -> one.kanban().metadata().get("i"))
                         .toList());
-                all.forEach(Delivery::handled);
+                all.forEach(Delivery::acknowledge);
             }
         }
     }

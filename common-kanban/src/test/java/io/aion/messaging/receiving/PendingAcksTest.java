@@ -16,18 +16,18 @@ class PendingAcksTest {
     @Test
     void aRowIsOneAcknowledgementAndWhatIsBeyondAGapIsItsOwn() {
         PendingAcks pending = new PendingAcks();
-        pending.settle(1);
-        assertThat(pending.acks()).containsExactly(new PendingAcks.Ack(1, false));
-        pending.settle(3);
-        pending.settle(2);
-        pending.settle(5);
-        assertThat(pending.acks())
+        pending.markSettled(1);
+        assertThat(pending.drainAcks()).containsExactly(new PendingAcks.Ack(1, false));
+        pending.markSettled(3);
+        pending.markSettled(2);
+        pending.markSettled(5);
+        assertThat(pending.drainAcks())
                 .containsExactlyInAnyOrder(new PendingAcks.Ack(3, true), new PendingAcks.Ack(5, false));
-        pending.settle(4);
-        assertThat(pending.acks()).containsExactly(new PendingAcks.Ack(4, false));
-        pending.settle(6);
-        assertThat(pending.acks()).containsExactly(new PendingAcks.Ack(6, false));
-        assertThat(pending.acks()).isEmpty();
+        pending.markSettled(4);
+        assertThat(pending.drainAcks()).containsExactly(new PendingAcks.Ack(4, false));
+        pending.markSettled(6);
+        assertThat(pending.drainAcks()).containsExactly(new PendingAcks.Ack(6, false));
+        assertThat(pending.drainAcks()).isEmpty();
     }
 
     /** RabbitMQ closes the channel at an acknowledgement of what is acknowledged already. */
@@ -45,10 +45,10 @@ class PendingAcksTest {
             Set<Long> settled = new TreeSet<>();
             Set<Long> open = new TreeSet<>(order);
             for (long tag : order) {
-                pending.settle(tag);
+                pending.markSettled(tag);
                 settled.add(tag);
                 if (random.nextInt(4) == 0 || settled.size() == order.size()) {
-                    for (PendingAcks.Ack ack : pending.acks()) {
+                    for (PendingAcks.Ack ack : pending.drainAcks()) {
                         assertThat(open).contains(ack.tag());
                         List<Long> gone = open.stream()
                                 .filter(t -> t == ack.tag() || (ack.multiple() && t < ack.tag()))

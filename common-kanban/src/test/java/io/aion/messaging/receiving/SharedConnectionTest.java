@@ -31,7 +31,7 @@ class SharedConnectionTest extends SharedScene {
             KanbanReader leaving = reader(shared, scene.before("leaves", 1), _ -> {});
             scene.fill(queue, 1, 2);
 
-            leaving.abandon();
+            leaving.closeAsync();
             turns.release();
 
             soon().during(Duration.ofSeconds(3)).until(() -> got.size() == 2);
@@ -53,7 +53,7 @@ class SharedConnectionTest extends SharedScene {
             scene.fill(queue, 0, 1);
             soon().until(turns::hasQueuedThreads);
 
-            Thread closing = Thread.ofVirtual().start(leaving::leave);
+            Thread closing = Thread.ofVirtual().start(leaving::closeAndAwaitRequeue);
             assertThat(closing.join(Duration.ofSeconds(3))).isFalse();
             turns.release(2);
             closing.join();

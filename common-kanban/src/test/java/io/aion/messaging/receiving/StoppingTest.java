@@ -39,20 +39,20 @@ class StoppingTest {
         List<Delivery> next = BrokerScene.shared();
         KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4), got::add);
         soon().until(() -> got.size() == 4);
-        got.getFirst().handled();
+        got.getFirst().acknowledge();
         soon().until(() -> got.size() == 5);
         try (KanbanReader standby = reader(4, next)) {
             soon().until(() -> standby.stats().subscriptions() == 1);
             reader.close(Duration.ZERO);
             soon().until(() -> {
                 List<Delivery> now = List.copyOf(next);
-                now.forEach(Delivery::handled);
+                now.forEach(Delivery::acknowledge);
                 return now.size() == 9;
             });
         }
         assertThat(next.stream().map(d -> BrokerScene.number(d.kanban())))
                 .containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L);
-        assertThat(next.stream().map(Delivery::repeated))
+        assertThat(next.stream().map(Delivery::isRedelivered))
                 .containsExactly(true, true, true, true, false, false, false, false, false);
     }
 
@@ -88,7 +88,7 @@ class StoppingTest {
         soon().until(() -> got.size() == 1);
         Thread closing = Thread.startVirtualThread(reader::close);
         assertThat(closing.join(Duration.ofMillis(200))).isFalse();
-        got.getFirst().handled();
+        got.getFirst().acknowledge();
         assertThat(closing.join(BrokerScene.SOON)).isTrue();
         soon().until(() -> scene.host.countMessages(queue) == 9);
     }

@@ -14,7 +14,7 @@ import io.aion.messaging.BrokerScene;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.SharedScene;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.Names;
 import java.time.Clock;
@@ -44,7 +44,7 @@ class KanbanSenderTest extends SharedScene {
                 6,
                 "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
         try (KanbanSender sender = KanbanSender.open(scene.address, SenderSettings.DEFAULT, clock)) {
-            BrokerScene.confirmed(sender.send(Target.after("trail", "alert", 2), BrokerScene.numbered(7), trail));
+            BrokerScene.confirmed(sender.send(PublishTarget.onAfterExchange("trail", "alert", 2), BrokerScene.numbered(7), trail));
             GetResponse message = scene.drain(queue, 1).getFirst();
             assertThat(TrailHeaders.read(message.getProps(), clock)).isEqualTo(trail.withSent(1_767_323_045_678_901L));
             assertThat(message.getProps().getDeliveryMode()).isEqualTo(2);
@@ -58,8 +58,8 @@ class KanbanSenderTest extends SharedScene {
     @Test
     void oneThatNoQueueTakesIsRefusedNotSilentlyDropped() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
-            CompletableFuture<Void> lost = sender.send(Target.queue("nobody"), Kanban.empty(), trail("a"));
-            CompletableFuture<Void> good = sender.send(Target.queue(Names.DEAD), Kanban.empty(), trail("b"));
+            CompletableFuture<Void> lost = sender.send(PublishTarget.forQueue("nobody"), Kanban.empty(), trail("a"));
+            CompletableFuture<Void> good = sender.send(PublishTarget.forQueue(Names.DEAD), Kanban.empty(), trail("b"));
             assertRefused(lost, "no queue takes it", "nobody");
             BrokerScene.confirmed(good);
             scene.drain(Names.DEAD, 1);
@@ -70,10 +70,10 @@ class KanbanSenderTest extends SharedScene {
     void aMissingExchangeIsAReasonToRefuseAndTheSenderGoesOn() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
             assertRefused(
-                    sender.send(Target.after("absent", "k", 1), Kanban.empty(), trail("a")),
+                    sender.send(PublishTarget.onAfterExchange("absent", "k", 1), Kanban.empty(), trail("a")),
                     "no exchange",
                     "after.absent");
-            BrokerScene.confirmed(sender.send(Target.queue(Names.DEAD), Kanban.empty(), trail("b")));
+            BrokerScene.confirmed(sender.send(PublishTarget.forQueue(Names.DEAD), Kanban.empty(), trail("b")));
             scene.drain(Names.DEAD, 1);
         }
     }
@@ -81,7 +81,7 @@ class KanbanSenderTest extends SharedScene {
     @Test
     void aMissingExchangeIsWaitedForWhereThatIsAsked() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT.withWaitForExchange(true))) {
-            CompletableFuture<Void> sent = sender.send(Target.after("later", "k", 1), Kanban.empty(), trail("a"));
+            CompletableFuture<Void> sent = sender.send(PublishTarget.onAfterExchange("later", "k", 1), Kanban.empty(), trail("a"));
             soon().until(() -> sender.stats().connects() > 1);
             assertThat(sent).isNotDone();
             scene.after("later");
@@ -94,14 +94,14 @@ class KanbanSenderTest extends SharedScene {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
             Kanban large = Kanban.of(Map.of("a", "x".repeat(600_000), "b", "x".repeat(600_000)));
             assertThatExceptionOfType(KanbanRefused.class)
-                    .isThrownBy(() -> sender.send(Target.queue(Names.DEAD), large, trail("a")))
+                    .isThrownBy(() -> sender.send(PublishTarget.forQueue(Names.DEAD), large, trail("a")))
                     .withMessageContaining("the limit is 1048576");
             assertThatExceptionOfType(KanbanRefused.class)
-                    .isThrownBy(() -> sender.send(Target.queue(Names.DEAD), Kanban.empty(), trail("i".repeat(256))))
+                    .isThrownBy(() -> sender.send(PublishTarget.forQueue(Names.DEAD), Kanban.empty(), trail("i".repeat(256))))
                     .withMessageContaining("255 bytes");
             assertThat(sender.stats().sent()).isZero();
         }
-        assertThatExceptionOfType(KanbanRefused.class).isThrownBy(() -> Target.after("s", "ü".repeat(200), 1));
+        assertThatExceptionOfType(KanbanRefused.class).isThrownBy(() -> PublishTarget.onAfterExchange("s", "ü".repeat(200), 1));
     }
 
     @Test
@@ -111,8 +111,8 @@ class KanbanSenderTest extends SharedScene {
                     .headers(Map.of("odd", new Object()))
                     .build();
             assertThatExceptionOfType(IllegalArgumentException.class)
-                    .isThrownBy(() -> sender.forward(Target.queue(Names.DEAD), properties, new byte[0]));
-            BrokerScene.confirmed(sender.send(Target.queue(Names.DEAD), Kanban.empty(), trail("b")));
+                    .isThrownBy(() -> sender.forward(PublishTarget.forQueue(Names.DEAD), properties, new byte[0]));
+            BrokerScene.confirmed(sender.send(PublishTarget.forQueue(Names.DEAD), Kanban.empty(), trail("b")));
             scene.drain(Names.DEAD, 1);
         }
     }
@@ -122,7 +122,7 @@ class KanbanSenderTest extends SharedScene {
         try (KanbanSender sender =
                 KanbanSender.open(new BrokerAddress("amqp://guest:guest@127.0.0.1:1"), SenderSettings.DEFAULT, CLOCK)) {
             assertThat(sender.trySend(
-                            Target.queue("q"), Kanban.empty(), new byte[0], trail("a"), Duration.ofMillis(50)))
+                            PublishTarget.forQueue("q"), Kanban.empty(), new byte[0], trail("a"), Duration.ofMillis(50)))
                     .isEmpty();
         }
     }
@@ -132,13 +132,13 @@ class KanbanSenderTest extends SharedScene {
         String queue = scene.after("closing");
         KanbanSender sender = sender(SenderSettings.DEFAULT);
         for (int i = 0; i < 200; i++) {
-            sender.send(Target.after("closing", "k", 1), BrokerScene.numbered(i), trail("c" + i));
+            sender.send(PublishTarget.onAfterExchange("closing", "k", 1), BrokerScene.numbered(i), trail("c" + i));
         }
         sender.close();
         assertThat(sender.stats()).matches(stats -> stats.confirmed() == 200 && stats.outstanding() == 0);
         assertThat(BrokerScene.numbers(scene.drain(queue, 200))).isEqualTo(BrokerScene.upTo(200));
         assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(() -> sender.send(Target.queue(queue), Kanban.empty(), trail("x")));
+                .isThrownBy(() -> sender.send(PublishTarget.forQueue(queue), Kanban.empty(), trail("x")));
     }
 
     @Test
@@ -148,7 +148,7 @@ class KanbanSenderTest extends SharedScene {
             List<Thread> threads = java.util.stream.IntStream.range(0, 8)
                     .mapToObj(t -> Thread.startVirtualThread(() -> {
                         for (int i = 0; i < 100; i++) {
-                            send(sender, Target.after("threads", "t" + t, 1), i);
+                            send(sender, PublishTarget.onAfterExchange("threads", "t" + t, 1), i);
                         }
                     }))
                     .toList();
@@ -166,7 +166,7 @@ class KanbanSenderTest extends SharedScene {
         }
     }
 
-    private static void send(KanbanSender sender, Target target, int i) {
+    private static void send(KanbanSender sender, PublishTarget target, int i) {
         try {
             sender.send(target, BrokerScene.numbered(i), trail(target.routingKey() + i));
         } catch (InterruptedException e) {

@@ -7,7 +7,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.messaging.BrokerScene;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.UnconfirmedMessages.OutgoingMessage;
 import io.aion.testing.OnRabbitMq;
 import java.util.Objects;
@@ -24,15 +24,15 @@ class SendWindowTest {
             Channel first = scene.channel;
             Channel second = Objects.requireNonNull(first.getConnection().createChannel());
             SendWindow window = new SendWindow(SenderSettings.DEFAULT);
-            assertThat(window.opened(first, 1)).isTrue();
+            assertThat(window.trySetChannel(first, 1)).isTrue();
             assertThat(window.acquire(0)).isSameAs(first);
-            window.lost(1, new ShutdownSignalException(false, false, new AMQP.Channel.Close.Builder().build(), first));
+            window.onChannelLost(1, new ShutdownSignalException(false, false, new AMQP.Channel.Close.Builder().build(), first));
             OutgoingMessage kanban = new OutgoingMessage(
-                    new Target("after.s", "k.1"), new AMQP.BasicProperties(), new byte[] {'{', '}'});
+                    new PublishTarget("after.s", "k.1"), new AMQP.BasicProperties(), new byte[] {'{', '}'});
             assertThat(window.register(first, kanban)).isFalse();
             assertThat(window.stats().outstanding()).isZero();
 
-            window.opened(second, 2);
+            window.trySetChannel(second, 2);
             window.release();
             assertThat(window.acquire(0)).isSameAs(second);
             assertThat(window.register(second, kanban)).isTrue();

@@ -8,7 +8,7 @@ import com.rabbitmq.client.GetResponse;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerScene;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.testing.OnRabbitMq;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -90,7 +90,7 @@ class SenderRecoveryTest {
         try {
             for (int i = 0; i < ALL; i++) {
                 confirms.add(sender.send(
-                        Target.after("s", "k", 1), BrokerScene.numbered(i), Trail.first("k" + i, "s", 1, 0)));
+                        PublishTarget.onAfterExchange("s", "k", 1), BrokerScene.numbered(i), Trail.first("k" + i, "s", 1, 0)));
             }
         } catch (InterruptedException e) {
             throw new CompletionException(e);

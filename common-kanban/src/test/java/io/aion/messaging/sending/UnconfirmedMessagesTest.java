@@ -3,7 +3,7 @@ package io.aion.messaging.sending;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.UnconfirmedMessages.OutgoingMessage;
 import io.aion.testing.Seeds;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class UnconfirmedMessagesTest {
 
-    private static final SendPace.Rules RULES = new SendPace.Rules(4, 3, Duration.ofMillis(50), Duration.ofSeconds(5));
+    private static final SendPace.PaceLimits RULES = new SendPace.PaceLimits(4, 3, Duration.ofMillis(50), Duration.ofSeconds(5));
 
     private long sequence;
 
@@ -27,7 +27,7 @@ class UnconfirmedMessagesTest {
             send(messages, "a");
         }
         assertThat(messages.hasCapacity()).isFalse();
-        messages.acked(1, false);
+        messages.onAck(1, false);
         assertThat(messages.hasCapacity()).isTrue();
     }
 
@@ -37,20 +37,20 @@ class UnconfirmedMessagesTest {
         OutgoingMessage first = send(messages, "a");
         OutgoingMessage second = send(messages, "a");
         OutgoingMessage third = send(messages, "a");
-        assertThat(messages.nacked(1, false)).isSameAs(first);
+        assertThat(messages.onNack(1, false)).isSameAs(first);
         assertThat(messages.hasCapacity()).isFalse();
         assertThat(messages.pace()).isInstanceOf(SendPace.Draining.class);
-        messages.nacked(2, false);
-        messages.nacked(3, false);
+        messages.onNack(2, false);
+        messages.onNack(3, false);
         assertThat(messages.pace()).isInstanceOf(SendPace.OneAtATime.class);
         assertThat(messages.oldestPending()).isSameAs(first);
         again(messages, first);
-        messages.acked(sequence, false);
+        messages.onAck(sequence, false);
         assertThat(messages.oldestPending()).isSameAs(second);
         again(messages, second);
-        messages.acked(sequence, false);
+        messages.onAck(sequence, false);
         again(messages, third);
-        messages.acked(sequence, false);
+        messages.onAck(sequence, false);
         assertThat(messages.pace()).as("three confirms in a row").isInstanceOf(SendPace.FullSpeed.class);
         assertThat(messages.stats(1).reordered())
                 .as("all three were refused, in order")
@@ -61,17 +61,17 @@ class UnconfirmedMessagesTest {
     void whatNoQueueTakesYetIsSentAgainWhereThatIsAskedAndRefusedElse() {
         UnconfirmedMessages waiting = new UnconfirmedMessages(RULES, true);
         OutgoingMessage early = send(waiting, "a");
-        waiting.returned(early.target, early.properties.getMessageId(), "NO_ROUTE");
-        assertThat(waiting.acked(sequence, false)).isEmpty();
+        waiting.onReturn(early.target, early.properties.getMessageId(), "NO_ROUTE");
+        assertThat(waiting.onAck(sequence, false)).isEmpty();
         assertThat(waiting.oldestPending()).isSameAs(early);
         again(waiting, early);
-        assertThat(waiting.acked(sequence, false)).containsExactly(early);
+        assertThat(waiting.onAck(sequence, false)).containsExactly(early);
 
         UnconfirmedMessages strict = new UnconfirmedMessages(RULES, false);
         OutgoingMessage lost = send(strict, "a");
-        strict.returned(lost.target, lost.properties.getMessageId(), "NO_ROUTE");
-        assertThat(strict.acked(sequence, false)).containsExactly(lost);
-        assertThat(lost.state).isEqualTo(OutgoingMessage.State.REFUSED);
+        strict.onReturn(lost.target, lost.properties.getMessageId(), "NO_ROUTE");
+        assertThat(strict.onAck(sequence, false)).containsExactly(lost);
+        assertThat(lost.state).isEqualTo(OutgoingMessage.MessageState.REFUSED);
     }
 
     @Test
@@ -81,10 +81,10 @@ class UnconfirmedMessagesTest {
         send(messages, "b");
         send(messages, "a");
         send(messages, "a");
-        messages.acked(3, false);
-        messages.nacked(1, false);
-        messages.nacked(2, false);
-        messages.acked(4, false);
+        messages.onAck(3, false);
+        messages.onNack(1, false);
+        messages.onNack(2, false);
+        messages.onAck(4, false);
         assertThat(messages.stats(1).reordered())
                 .as("the first was, the one for b was not")
                 .isEqualTo(1);
@@ -94,34 +94,34 @@ class UnconfirmedMessagesTest {
     void pausesGrowFromTheFirstToTheLongestAndBeginAnewAfterAConfirm() {
         UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
         OutgoingMessage kanban = send(messages, "a");
-        messages.nacked(1, false);
+        messages.onNack(1, false);
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             pauses.add(((SendPace.OneAtATime) messages.pace()).pause().toMillis());
-            messages.paused();
+            messages.onPauseElapsed();
             again(messages, kanban);
-            messages.nacked(sequence, false);
+            messages.onNack(sequence, false);
         }
         assertThat(pauses).containsExactly(50L, 500L, 5000L, 5000L, 5000L);
-        messages.paused();
+        messages.onPauseElapsed();
         again(messages, kanban);
-        messages.acked(sequence, false);
+        messages.onAck(sequence, false);
         send(messages, "a");
-        messages.nacked(sequence, false);
+        messages.onNack(sequence, false);
         assertThat(((SendPace.OneAtATime) messages.pace()).pause()).isEqualTo(Duration.ofMillis(50));
     }
 
     /** The bar: a queue that is full for 60 s sees at most 15 copies of one kanban. */
     @Test
     void aMinuteOfAFullQueueIsFewCopies() {
-        SendPace pace = RULES.start().nacked();
+        SendPace pace = RULES.initialState().afterNack();
         Duration at = Duration.ZERO;
         int copies = 1;
-        pace = ((SendPace.Draining) pace).drained();
+        pace = ((SendPace.Draining) pace).afterDrain();
         while (at.compareTo(Duration.ofSeconds(60)) < 0) {
             at = at.plus(((SendPace.OneAtATime) pace).pause());
             copies++;
-            pace = pace.nacked();
+            pace = pace.afterNack();
         }
         assertThat(copies).isLessThanOrEqualTo(15);
     }
@@ -132,14 +132,14 @@ class UnconfirmedMessagesTest {
         OutgoingMessage first = send(messages, "a");
         OutgoingMessage second = send(messages, "b");
         send(messages, "c");
-        messages.acked(3, false);
-        assertThat(messages.lost("", "")).isEmpty();
+        messages.onAck(3, false);
+        assertThat(messages.onChannelLost("", "")).isEmpty();
         assertThat(messages.hasCapacity()).isFalse();
         assertThat(messages.oldestPending()).isSameAs(first);
         again(messages, first);
         assertThat(messages.oldestPending()).isSameAs(second);
         again(messages, second);
-        assertThat(messages.acked(sequence, true)).containsExactly(first, second);
+        assertThat(messages.onAck(sequence, true)).containsExactly(first, second);
         assertThat(messages.isEmpty()).isTrue();
     }
 
@@ -147,7 +147,7 @@ class UnconfirmedMessagesTest {
     void theOneThatIsNotTakenIsFoundBySendingSingly() {
         UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
         List<OutgoingMessage> all = List.of(send(messages, "a"), send(messages, "b"), send(messages, "c"));
-        assertThat(messages.lostByRejection("too large"))
+        assertThat(messages.onChannelLostByRejection("too large"))
                 .as("it may be any of them")
                 .isEmpty();
         for (OutgoingMessage kanban : all) {
@@ -157,12 +157,12 @@ class UnconfirmedMessagesTest {
                             && narrow.pause().isZero());
             again(messages, kanban);
             if (kanban == all.get(1)) {
-                assertThat(messages.lostByRejection("too large")).containsExactly(kanban);
+                assertThat(messages.onChannelLostByRejection("too large")).containsExactly(kanban);
             } else {
-                assertThat(messages.acked(sequence, false)).containsExactly(kanban);
+                assertThat(messages.onAck(sequence, false)).containsExactly(kanban);
             }
         }
-        assertThat(all).extracting(kanban -> kanban.refusal).containsExactly(null, "too large", null);
+        assertThat(all).extracting(kanban -> kanban.refusalReason).containsExactly(null, "too large", null);
         assertThat(messages.isEmpty()).isTrue();
     }
 
@@ -171,9 +171,9 @@ class UnconfirmedMessagesTest {
         UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
         send(messages, "a");
         OutgoingMessage second = send(messages, "b");
-        messages.returned(second.target, null, "no queue");
-        assertThat(messages.acked(2, true)).hasSize(2);
-        assertThat(second.state).isEqualTo(OutgoingMessage.State.REFUSED);
+        messages.onReturn(second.target, null, "no queue");
+        assertThat(messages.onAck(2, true)).hasSize(2);
+        assertThat(second.state).isEqualTo(OutgoingMessage.MessageState.REFUSED);
         assertThat(messages.stats(1)).matches(stats -> stats.confirmed() == 1 && stats.refused() == 1);
     }
 
@@ -194,16 +194,16 @@ class UnconfirmedMessagesTest {
                     sent++;
                 } else if (what < 6
                         && messages.oldestPending() != null
-                        && messages.inFlight() < messages.pace().inFlight()) {
+                        && messages.inFlightCount() < messages.pace().maxInFlight()) {
                     again(messages, Objects.requireNonNull(messages.oldestPending()));
                 } else if (what == 6 && !finishing) {
-                    ended.addAll(messages.lost("", ""));
+                    ended.addAll(messages.onChannelLost("", ""));
                 } else if (what == 7 && !finishing) {
-                    messages.nacked(answer(random), random.nextInt(4) == 0);
+                    messages.onNack(answer(random), random.nextInt(4) == 0);
                 } else {
-                    ended.addAll(messages.acked(answer(random), random.nextInt(4) == 0));
+                    ended.addAll(messages.onAck(answer(random), random.nextInt(4) == 0));
                 }
-                assertThat(messages.inFlight() + messages.pending()).isLessThanOrEqualTo(4);
+                assertThat(messages.inFlightCount() + messages.pendingCount()).isLessThanOrEqualTo(4);
             }
             assertThat(ended).doesNotHaveDuplicates().hasSize(sent);
             assertThat(ended).containsExactlyInAnyOrderElementsOf(all);
@@ -216,7 +216,7 @@ class UnconfirmedMessagesTest {
 
     private OutgoingMessage send(UnconfirmedMessages messages, String key) {
         OutgoingMessage kanban = new OutgoingMessage(
-                new Target("after.x", key), new AMQP.BasicProperties.Builder().build(), new byte[0]);
+                new PublishTarget("after.x", key), new AMQP.BasicProperties.Builder().build(), new byte[0]);
         messages.register(kanban, ++sequence);
         return kanban;
     }

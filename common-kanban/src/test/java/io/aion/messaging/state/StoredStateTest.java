@@ -8,7 +8,7 @@ import io.aion.client.testing.Simulation;
 import io.aion.kanban.Kanban;
 import io.aion.messaging.Work;
 import io.aion.messaging.state.JournalRecord.StoredOutput;
-import io.aion.messaging.state.JournalRecord.Unsent;
+import io.aion.messaging.state.JournalRecord.UnsentOutputs;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -69,30 +69,30 @@ class StoredStateTest {
 
     @Test
     void theJournalStaysSmallAndKeepsAllThatCounts(@TempDir Path folder) throws IOException {
-        StoredState stored = new StoredState(new Journal(folder));
+        StoredState stored = new StoredState(new StateJournal(folder));
         StateChanges first = new StateChanges(Map.of(), "", Instant.EPOCH);
         first.setTimer("t", Instant.ofEpochMilli(5_000));
-        Unsent open = new Unsent("open", "f", "", 1, 2, List.of(new StoredOutput("default.1", "{}")));
-        stored.commit(first.record(false).with("", open));
+        UnsentOutputs open = new UnsentOutputs("open", "f", "", 1, 2, List.of(new StoredOutput("default.1", "{}")));
+        stored.commit(first.toRecord(false).withHandled("", open));
         for (int n = 0; n < 2_500; n++) {
             stored.commit(JournalRecord.of(Map.of("n", "\"%1000d\"".formatted(n)), Map.of())
-                    .with("id" + n, null));
+                    .withHandled("id" + n, null));
         }
         assertThat(Files.size(folder.resolve("journal"))).isLessThan(1_300_000);
-        StoredState again = new StoredState(new Journal(folder));
+        StoredState again = new StoredState(new StateJournal(folder));
         assertThat(again.entries()).isEqualTo(stored.entries());
-        assertThat(again.due(5_000)).isPresent().isEqualTo(stored.due(5_000));
+        assertThat(again.nextDueTimer(5_000)).isPresent().isEqualTo(stored.nextDueTimer(5_000));
         assertThat(again.unsent()).containsExactly(open);
-        assertThat(List.of(again.knows("id500"), again.knows("id499"))).containsExactly(true, false);
+        assertThat(List.of(again.wasHandled("id500"), again.wasHandled("id499"))).containsExactly(true, false);
     }
 
     @Test
     void aSecondProcessCannotOverwriteTheState(@TempDir Path folder) throws IOException {
-        StoredState first = new StoredState(new Journal(folder));
-        StoredState second = new StoredState(new Journal(folder));
+        StoredState first = new StoredState(new StateJournal(folder));
+        StoredState second = new StoredState(new StateJournal(folder));
         first.commit(JournalRecord.of(Map.of("n", "1"), Map.of()));
         assertThatThrownBy(() -> second.commit(JournalRecord.of(Map.of("n", "2"), Map.of())))
                 .hasMessageContaining("Only one process");
-        assertThat(new StoredState(new Journal(folder)).entries()).isEqualTo(Map.of("n", "1"));
+        assertThat(new StoredState(new StateJournal(folder)).entries()).isEqualTo(Map.of("n", "1"));
     }
 }

@@ -86,7 +86,7 @@ public final class NameChecks implements ServicesCheck {
      * only on the device's name, this is the longest.
      */
     private static void checkDeviceName(ServicesDraft draft, Faults faults, String device) {
-        int bytes = bytes(Names.anyAfterKey(device));
+        int bytes = bytes(Names.deviceBindingKey(device));
         if (bytes > AMQP_MAX_BYTES) {
             faults.error(
                     draft.keyAt("devices", device),

@@ -35,7 +35,7 @@ public final class QueueChecks implements ServicesCheck {
             Names.DEVICE_PREFIX,
             Names.TO_PREFIX,
             Names.ACTIVATE_PREFIX,
-            Names.LOG,
+            Names.LOG_STREAM,
             Names.DEAD,
             Names.UNROUTED);
 

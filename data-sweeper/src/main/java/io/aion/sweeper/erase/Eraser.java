@@ -268,7 +268,7 @@ public final class Eraser implements AutoCloseable {
     private void onNotice(Delivery delivery) {
         Optional<ErasureNotices.ErasureNotice> notice = ErasureNotices.read(delivery);
         if (notice.isEmpty()) {
-            delivery.park("this is not an erasure of another device");
+            delivery.deadLetter("this is not an erasure of another device");
             return;
         }
         String id = notice.get().erasure();
@@ -285,7 +285,7 @@ public final class Eraser implements AutoCloseable {
                     .orElseGet(() -> Erasure.of(id, clock.instant().truncatedTo(ChronoUnit.MILLIS), null, null))
                     .reopened("another device has just told of it"));
             nextAttempt.remove(id);
-            delivery.handled();
+            delivery.acknowledge();
         } catch (IOException e) {
             log.debug("an erasure of another device is noted later", e);
             executor.schedule(() -> onNotice(delivery), minDelay(), TimeUnit.MILLISECONDS);

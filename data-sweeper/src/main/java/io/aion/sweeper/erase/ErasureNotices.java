@@ -10,7 +10,7 @@ import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -107,9 +107,9 @@ public final class ErasureNotices implements AutoCloseable {
                 notice.kanban().stream().map(Ref::flow).toList()));
         try {
             open.send(
-                            Target.queue(Names.deviceQueue(device)),
+                            PublishTarget.forQueue(Names.deviceQueue(device)),
                             kanban,
-                            Trail.first(KanbanId.first(clock), Names.ERASURES, 1, 0))
+                            Trail.first(KanbanId.newFlowId(clock), Names.ERASURES_QUEUE, 1, 0))
                     .get(CONFIRM_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             if (!(e.getCause() instanceof KanbanRefused)) {
@@ -162,7 +162,7 @@ public final class ErasureNotices implements AutoCloseable {
     /**
      * Starts consuming notices, unless already started. If RabbitMQ is unreachable, the next call tries again.
      *
-     * @param handler receives each notice, and calls {@link Delivery#handled} after recording it
+     * @param handler receives each notice, and calls {@link Delivery#acknowledge} after recording it
      */
     void listen(Consumer<Delivery> handler) {
         if (reader != null) {
@@ -171,12 +171,12 @@ public final class ErasureNotices implements AutoCloseable {
         try (Connection connection = address.factory().newConnection("data-sweeper erasures");
                 Channel channel = connection.createChannel()) {
             // The queue is durable, not exclusive, and not deleted automatically.
-            channel.queueDeclare(Names.ERASURES, true, false, false, Map.of("x-queue-type", "quorum"));
+            channel.queueDeclare(Names.ERASURES_QUEUE, true, false, false, Map.of("x-queue-type", "quorum"));
         } catch (IOException | TimeoutException e) {
             log.debug("nobody hears yet what other devices have erased", e);
             return;
         }
-        reader = KanbanReader.open(address, Names.ERASURES, ReaderSettings.DEFAULT, handler, clock);
+        reader = KanbanReader.open(address, Names.ERASURES_QUEUE, ReaderSettings.DEFAULT, handler, clock);
     }
 
     /** Parses a notice. Returns empty if the message is not a valid notice. */

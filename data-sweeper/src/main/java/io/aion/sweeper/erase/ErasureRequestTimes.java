@@ -37,7 +37,7 @@ final class ErasureRequestTimes {
      */
     Instant requestTime(Erasure erasure) {
         Instant moment = monotonicTimes.get(erasure.id());
-        Instant date = moment == null ? erasure.asked() : steady.dates().apply(moment);
+        Instant date = moment == null ? erasure.asked() : steady.toWallTimeConverter().apply(moment);
         return date.isBefore(erasure.asked().minus(TOLERANCE)) ? date : erasure.asked();
     }
 

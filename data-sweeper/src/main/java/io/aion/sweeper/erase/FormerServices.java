@@ -4,7 +4,7 @@ import io.aion.services.Microservice;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AtomicFile;
-import io.aion.time.Dates;
+import io.aion.time.TrustedClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +75,7 @@ final class FormerServices {
         List<StoredSettings> stored = read();
         List<StoredSettings> former = former(stored, services)
                 // Record the removal time, unless the device's clock is not set yet. A later call records it then.
-                .map(one -> one.gone() != null || now.isBefore(Dates.FIRST)
+                .map(one -> one.gone() != null || now.isBefore(TrustedClock.EARLIEST_PLAUSIBLE)
                         ? one
                         : new StoredSettings(one.service(), one.keepSeconds(), one.folders(), one.metadata(), now))
                 .sorted(Comparator.comparing(StoredSettings::gone, Comparator.nullsFirst(Comparator.reverseOrder())))

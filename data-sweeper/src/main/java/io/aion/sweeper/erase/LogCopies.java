@@ -36,7 +36,7 @@ public final class LogCopies {
     private static final long CONFIRM_MILLIS = 60_000;
 
     private static final LogReaderSettings READER_SETTINGS = new LogReaderSettings(
-            Names.LOG, 64, Duration.ofMillis(5), 64, 1 << 20, Duration.ZERO, TIMEOUT, TIMEOUT, TIMEOUT);
+            Names.LOG_STREAM, 64, Duration.ofMillis(5), 64, 1 << 20, Duration.ZERO, TIMEOUT, TIMEOUT, TIMEOUT);
 
     private final BrokerAddress address;
     private final Clock clock;
@@ -102,7 +102,7 @@ public final class LogCopies {
                     .deliveryMode(2)
                     // The CC header routes the message to the log. Its routing key marks it as a progress report, which
                     // readers do not store.
-                    .headers(Map.of("CC", List.of(Names.LOG), TrailHeaders.SENT, Micros.now(clock)))
+                    .headers(Map.of("CC", List.of(Names.LOG_STREAM), TrailHeaders.SENT, Micros.now(clock)))
                     .build();
             for (int sent = 0; sent <= segmentBytes; sent += PADDING_BYTES) {
                 channel.basicPublish(

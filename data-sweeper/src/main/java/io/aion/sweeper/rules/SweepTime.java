@@ -1,6 +1,6 @@
 package io.aion.sweeper.rules;
 
-import io.aion.time.Dates;
+import io.aion.time.TrustedClock;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -11,32 +11,32 @@ import java.time.Instant;
  *
  * @param wall the current wall-clock time. It is the reference for files written after a jump of the clock
  * @param believed the trusted current time, which is the reference for most files. It ignores a large forward jump of
- *     the wall clock until the jump has lasted for a while; see {@link Dates}
+ *     the wall clock until the jump has lasted for a while; see {@link TrustedClock}
  * @param jumped the wall-clock time at which the clock jumped ahead of the trusted time; {@link Long#MAX_VALUE} without
  *     a jump
- * @param first the reference for files dated before {@link Dates#FIRST}. A device without a clock battery writes such
+ * @param first the reference for files dated before {@link TrustedClock#EARLIEST_PLAUSIBLE}. A device without a clock battery writes such
  *     files until its clock is set
  */
 public record SweepTime(long wall, long believed, long jumped, long first) {
 
-    private static final long MIN_VALID = Dates.FIRST.toEpochMilli();
+    private static final long MIN_VALID = TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli();
 
     /** Creates an instance from the wall clock and the trusted times. */
-    public static SweepTime of(Instant wall, Dates.Believed now, Instant first) {
+    public static SweepTime of(Instant wall, TrustedClock.TrustedTime now, Instant first) {
         return new SweepTime(
                 wall.toEpochMilli(),
-                now.date().toEpochMilli(),
-                now.jumped().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE),
+                now.time().toEpochMilli(),
+                now.jumpedTo().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE),
                 first.toEpochMilli());
     }
 
     /**
-     * Returns the earliest timestamp that an age limit may delete. Data dated before {@link Dates#FIRST} may only look
+     * Returns the earliest timestamp that an age limit may delete. Data dated before {@link TrustedClock#EARLIEST_PLAUSIBLE} may only look
      * old because the clock was not set. Such data is excluded until the reference time {@link #first} has exceeded the
      * age limit.
      */
     public Instant oldest(long age) {
-        return isOlder(0, age) ? Instant.EPOCH : Dates.FIRST;
+        return isOlder(0, age) ? Instant.EPOCH : TrustedClock.EARLIEST_PLAUSIBLE;
     }
 
     /** Returns whether the wall clock has jumped and is not yet trusted. */

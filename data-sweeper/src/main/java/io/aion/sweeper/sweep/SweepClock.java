@@ -2,8 +2,8 @@ package io.aion.sweeper.sweep;
 
 import io.aion.spring.AtomicFile;
 import io.aion.sweeper.rules.SweepTime;
-import io.aion.time.DateFile;
-import io.aion.time.Dates;
+import io.aion.time.TrustedTimeFiles;
+import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Provides the trusted time from which file ages are computed, so that a wrong clock deletes nothing early. The trusted
- * time follows the wall clock, but accepts a large forward jump only after it has lasted for {@link Dates#DOUBT} of
+ * time follows the wall clock, but accepts a large forward jump only after it has lasted for {@link TrustedClock#JUMP_GRACE_PERIOD} of
  * running time.
  *
- * <p>A clock that shows a date before {@link Dates#FIRST} is unset, as on a device without a battery that starts in
+ * <p>A clock that shows a date before {@link TrustedClock#EARLIEST_PLAUSIBLE} is unset, as on a device without a battery that starts in
  * 1970. Files written then would look decades old once the clock is set. They therefore have a separate reference time,
  * {@link SweepTime#first}.
  *
@@ -31,7 +31,7 @@ final class SweepClock {
     /** The note that the sweep plan shows after a clock jump. */
     static final String JUMP_NOTE =
             "the clock has jumped forward; files from before count by the old date until AION has"
-                    + " run with the new one for " + Dates.DOUBT.toHours() + " h";
+                    + " run with the new one for " + TrustedClock.JUMP_GRACE_PERIOD.toHours() + " h";
 
     private static final Logger log = LoggerFactory.getLogger(SweepClock.class);
     /** The interval at which the trusted time is stored. */
@@ -52,9 +52,9 @@ final class SweepClock {
     private final Clock clock;
     private final SteadyClock steady;
     /** The reference time for files with a plausible date. */
-    private final Dates dates;
-    /** The reference time for files that were written while the clock was unset (dated before {@link Dates#FIRST}). */
-    private final Dates unsetDates;
+    private final TrustedClock dates;
+    /** The reference time for files that were written while the clock was unset (dated before {@link TrustedClock#EARLIEST_PLAUSIBLE}). */
+    private final TrustedClock unsetDates;
 
     private volatile Duration sinceJump = Duration.ZERO;
     private Instant nextSave = Instant.MIN;
@@ -65,23 +65,23 @@ final class SweepClock {
      * @param data the folder {@code AION_HOME/Data}
      */
     SweepClock(Path data, Clock clock, SteadyClock steady) {
-        this.file = new AtomicFile(DateFile.in(data));
-        this.trustedFile = new AtomicFile(DateFile.in(data).resolveSibling("last"));
-        this.sinceJumpFile = new AtomicFile(DateFile.in(data).resolveSibling("doubt"));
-        this.jumpDateFile = new AtomicFile(DateFile.in(data).resolveSibling("doubted"));
+        this.file = new AtomicFile(TrustedTimeFiles.sweeperFile(data));
+        this.trustedFile = new AtomicFile(TrustedTimeFiles.sweeperFile(data).resolveSibling("last"));
+        this.sinceJumpFile = new AtomicFile(TrustedTimeFiles.sweeperFile(data).resolveSibling("doubt"));
+        this.jumpDateFile = new AtomicFile(TrustedTimeFiles.sweeperFile(data).resolveSibling("doubted"));
         this.clock = clock;
         this.steady = steady;
-        Optional<Dates.Doubt> doubt = jumpDateFile.modified().map(date -> new Dates.Doubt(date, storedSinceJump()));
-        this.dates = Dates.fromFirstOn(trustedFile.modified().or(file::modified), doubt, steady.now());
-        this.unsetDates = new Dates(file.modified(), doubt, steady.now());
+        Optional<TrustedClock.UntrustedJump> doubt = jumpDateFile.modified().map(date -> new TrustedClock.UntrustedJump(date, storedSinceJump()));
+        this.dates = TrustedClock.forPlausibleDates(trustedFile.modified().or(file::modified), doubt, steady.now());
+        this.unsetDates = new TrustedClock(file.modified(), doubt, steady.now());
         // Sample the clock now, because a time server may set it before the first sweep.
         now();
         // The clock is not set. Discard the reference times that the client libraries have stored next to their payload
         // files.
-        if (clock.instant().isBefore(Dates.FIRST)) {
+        if (clock.instant().isBefore(TrustedClock.EARLIEST_PLAUSIBLE)) {
             String[] instances = data.toFile().list();
             for (String instance : instances == null ? new String[0] : instances) {
-                DateFile.forget(data.resolve(instance).resolve("payload"));
+                TrustedTimeFiles.deleteMarker(data.resolve(instance).resolve("payload"));
             }
         }
     }
@@ -89,10 +89,10 @@ final class SweepClock {
     /** Reads the clock, updates the tracking of clock jumps, and returns the reference times. */
     synchronized SweepTime now() {
         Instant wall = clock.instant();
-        Dates.Believed now = dates.at(wall, steady.now());
-        Dates.Believed before = unsetDates.at(wall, steady.now());
-        sinceJump = before.stood();
-        return SweepTime.of(wall, now, before.date());
+        TrustedClock.TrustedTime now = dates.update(wall, steady.now());
+        TrustedClock.TrustedTime before = unsetDates.update(wall, steady.now());
+        sinceJump = before.jumpAge();
+        return SweepTime.of(wall, now, before.time());
     }
 
     /** Reads {@link #sinceJumpFile}. Ignores an impossible value, such as the timestamp of a copied file. */
@@ -100,11 +100,11 @@ final class SweepClock {
         return sinceJumpFile
                 .modified()
                 .map(date -> Duration.between(Instant.EPOCH, date))
-                .filter(time -> !time.isNegative() && time.compareTo(Dates.DOUBT) <= 0)
+                .filter(time -> !time.isNegative() && time.compareTo(TrustedClock.JUMP_GRACE_PERIOD) <= 0)
                 .orElse(Duration.ZERO);
     }
 
-    /** Stores the times, at most once per {@link #SAVE_INTERVAL}, for the next start and for clients ({@link DateFile}). */
+    /** Stores the times, at most once per {@link #SAVE_INTERVAL}, for the next start and for clients ({@link TrustedTimeFiles}). */
     void save(SweepTime now) {
         if (steady.now().isBefore(nextSave)) {
             return;
@@ -113,14 +113,14 @@ final class SweepClock {
         Duration elapsed = sinceJump;
         // While the clock is unset, do not overwrite the duration of a jump from the previous run. That duration
         // continues to grow once the clock is set.
-        if (!elapsed.equals(storedSinceJump()) && !clock.instant().isBefore(Dates.FIRST)) {
+        if (!elapsed.equals(storedSinceJump()) && !clock.instant().isBefore(TrustedClock.EARLIEST_PLAUSIBLE)) {
             write(sinceJumpFile, Instant.EPOCH.plus(elapsed));
             write(jumpDateFile, clock.instant());
         }
         Instant trusted = Instant.ofEpochMilli(now.believed());
         write(file, Instant.ofEpochMilli(now.first()));
         // Do not overwrite the last trusted time with that of an unset clock.
-        if (!trusted.isBefore(Dates.FIRST)) {
+        if (!trusted.isBefore(TrustedClock.EARLIEST_PLAUSIBLE)) {
             write(trustedFile, trusted);
         }
     }

@@ -131,8 +131,8 @@ public final class Queues {
             if (name.endsWith(Names.UNPACKED_SUFFIX)) {
                 counts.put(name.substring(0, name.lastIndexOf('.')), new QueueCount(1, 0, false));
             }
-            Names.spilled(name).ifPresent(queue -> {
-                counts.remove(Names.intake(queue));
+            Names.queueOfSpill(name).ifPresent(queue -> {
+                counts.remove(Names.intakeQueue(queue));
                 counts.put(queue, new QueueCount(1, 0, false));
             });
         }

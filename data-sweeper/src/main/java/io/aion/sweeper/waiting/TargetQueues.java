@@ -5,7 +5,7 @@ import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class TargetQueues {
      * @param service the microservice that sent the kanban
      * @param key the kanban's parsed routing key
      */
-    public Optional<Set<String>> queuesOf(String service, FinishedKey key, long now) {
+    public Optional<Set<String>> queuesOf(String service, OutputRoutingKey key, long now) {
         Microservice source = file.microservices().get(service);
         if (source == null
                 || key.number() < 1

@@ -23,7 +23,7 @@ final class InUseReasons {
     private static String describeQueue(String queue) {
         Names.Instance instance = Names.instanceOf(queue);
         if (instance.number() > 0) {
-            return "for " + Names.instance(instance.service(), instance.number()) + " ";
+            return "for " + Names.instanceName(instance.service(), instance.number()) + " ";
         }
         String device = Names.deviceOf(queue);
         if (!device.isEmpty()) {

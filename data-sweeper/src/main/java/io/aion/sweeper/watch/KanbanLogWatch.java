@@ -173,9 +173,9 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
      * files, except a receipt, which only lists handled kanban.
      */
     private static boolean mayHaveFiles(LogEntry entry, FileMentions mentions) {
-        return KanbanCodec.JSON.equals(entry.contentType()) || Names.isBatch(entry.routingKey())
+        return KanbanCodec.JSON_CONTENT_TYPE.equals(entry.contentType()) || Names.isBatchKey(entry.routingKey())
                 ? mentions.mayPointAtFiles(entry.body())
-                : !Names.isReceipt(entry.routingKey());
+                : !Names.isReceiptKey(entry.routingKey());
     }
 
     /** Records the kanban that an entry reports as handled, and the files that the entry's own kanban needs. */

@@ -177,7 +177,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
     public void close() {
         executor.shutdownNow();
         logWatch.close();
-        Threads.untilInterrupted(() -> executor.awaitTermination(1, TimeUnit.SECONDS));
+        Threads.runUntilInterrupted(() -> executor.awaitTermination(1, TimeUnit.SECONDS));
         save();
     }
 }

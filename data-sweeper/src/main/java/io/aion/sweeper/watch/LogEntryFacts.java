@@ -1,12 +1,12 @@
 package io.aion.sweeper.watch;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +31,7 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
         record Ended() implements LoggedRoute {}
 
         /** The kanban was routed according to services.yml. */
-        record ByFile(String service, FinishedKey key) implements LoggedRoute {}
+        record ByFile(String service, OutputRoutingKey key) implements LoggedRoute {}
 
         /** The kanban went to the named queue. */
         record Into(String queue) implements LoggedRoute {}
@@ -41,7 +41,7 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
     }
 
     static LogEntryFacts read(LogEntry entry) {
-        Optional<Traced> traced = Traced.read(entry.exchange(), entry.routingKey());
+        Optional<TracedRoute> traced = TracedRoute.parse(entry.exchange(), entry.routingKey());
         Trail trail = entry.trail();
         if (traced.isPresent()) {
             // A microservice with `traced: yes` has named the target queue itself. Queues of other virtual hosts can't
@@ -54,7 +54,7 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
                     way,
                     folder(traced.get().service(), traced.get().number()));
         }
-        Optional<FinishedKey> key = FinishedKey.read(entry.routingKey());
+        Optional<OutputRoutingKey> key = OutputRoutingKey.parse(entry.routingKey());
         // Local microservices publish to their exchange after.<service>. Other entries don't show their route.
         if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty()) {
             return new LogEntryFacts("", List.of(), new LoggedRoute.IntoOne(), folder(trail.service(), trail.number()));
@@ -62,10 +62,10 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
         String service = Names.unescape(entry.exchange().substring(Names.AFTER_PREFIX.length()));
         String reader = Names.beforeQueue(service, key.get().number());
         String instance = folder(service, key.get().number());
-        if (Names.isProgress(entry.routingKey())) {
+        if (Names.isProgressKey(entry.routingKey())) {
             return new LogEntryFacts(reader, List.of(), new LoggedRoute.Ended(), instance);
         }
-        if (Names.isReceipt(entry.routingKey())) {
+        if (Names.isReceiptKey(entry.routingKey())) {
             return new LogEntryFacts(reader, receipt(entry), new LoggedRoute.Ended(), instance);
         }
         return new LogEntryFacts(reader, trail.parents(), new LoggedRoute.ByFile(service, key.get()), instance);
@@ -81,7 +81,7 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
             return entry.receipt().stream()
                     .flatMap(trail -> trail.parents().stream())
                     .toList();
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             return List.of(); // Ignoring a malformed receipt is safe: the files are just kept longer.
         }
     }
@@ -92,7 +92,7 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
     static Optional<Kanban> kanban(LogEntry entry) {
         try {
             return Optional.of(entry.content().kanban());
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             return Optional.empty();
         }
     }

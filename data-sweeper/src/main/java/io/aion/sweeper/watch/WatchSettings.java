@@ -31,7 +31,7 @@ public record WatchSettings(Duration every, Delays delays, Duration change, Dura
      * milliseconds.
      */
     static final LogReaderSettings LOG = new LogReaderSettings(
-            Names.LOG,
+            Names.LOG_STREAM,
             64,
             Duration.ofMillis(100),
             500,

@@ -66,14 +66,14 @@ class ErasureNoticesTest {
             devices.send("gone", told);
             assertThat(devices.undelivered(List.of("far", "gone"))).containsExactly("far", "gone");
             GetResponse sent = channel.basicGet(queue, true);
-            assertThat(sent.getProps().getAppId()).isEqualTo(Names.ERASURES);
+            assertThat(sent.getProps().getAppId()).isEqualTo(Names.ERASURES_QUEUE);
             assertThat(devices.undelivered(List.of("far"))).isEmpty();
             devices.listen(heard::add);
             devices.listen(heard::add);
-            channel.basicPublish("", Names.ERASURES, sent.getProps(), sent.getBody());
+            channel.basicPublish("", Names.ERASURES_QUEUE, sent.getProps(), sent.getBody());
             Delivery delivery = Objects.requireNonNull(heard.poll(60, TimeUnit.SECONDS));
             assertThat(ErasureNotices.read(delivery)).contains(told);
-            delivery.handled();
+            delivery.acknowledge();
         }
     }
 }

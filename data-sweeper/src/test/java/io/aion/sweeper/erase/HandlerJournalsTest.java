@@ -3,7 +3,7 @@ package io.aion.sweeper.erase;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.messaging.state.Journal;
+import io.aion.messaging.state.StateJournal;
 import io.aion.messaging.state.JournalRecord;
 import io.aion.messaging.state.StoredState;
 import io.aion.spring.erase.Person;
@@ -94,7 +94,7 @@ class HandlerJournalsTest {
     }
 
     private StoredState open(String instance) {
-        return new StoredState(new Journal(data.resolve(instance + "/.state")));
+        return new StoredState(new StateJournal(data.resolve(instance + "/.state")));
     }
 
     private Path journal(String instance, String records) throws IOException {

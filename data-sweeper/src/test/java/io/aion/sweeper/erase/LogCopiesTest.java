@@ -35,7 +35,7 @@ class LogCopiesTest {
                 Channel channel = connection.createChannel()) {
             LogCopies copies = new LogCopies(new BrokerAddress(host.amqp()), clock, SEGMENT);
             channel.queueDeclare(
-                    Names.LOG,
+                    Names.LOG_STREAM,
                     true,
                     false,
                     false,
@@ -44,8 +44,8 @@ class LogCopiesTest {
             Trail trail = Trail.first("k1", "camera", 1, Micros.now(clock));
             channel.basicPublish(
                     "",
-                    Names.LOG,
-                    TrailHeaders.write(trail, KanbanCodec.JSON),
+                    Names.LOG_STREAM,
+                    TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                     "{\"metadata\":{\"person\":\"4711\"}}".getBytes(StandardCharsets.UTF_8));
             await().atMost(Duration.ofSeconds(30)).until(() -> copies.oldest().isPresent());
             Instant asked = clock.instant();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.aion.sweeper.rules.SweepTime;
-import io.aion.time.DateFile;
-import io.aion.time.Dates;
+import io.aion.time.TrustedTimeFiles;
+import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,10 +101,10 @@ class ClockTest {
         morning(data, to1970);
         clock.set = to1970;
         SweepClock calendar = new SweepClock(data, clock, new SteadyClock(clock, () -> 0));
-        assertThat(calendar.now().believed()).isLessThan(Dates.FIRST.toEpochMilli());
+        assertThat(calendar.now().believed()).isLessThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
         clock.set = Duration.ofHours(9);
         assertThat(calendar.now().hasJumped()).isFalse();
-        assertThat(calendar.now().believed()).isGreaterThan(Dates.FIRST.toEpochMilli());
+        assertThat(calendar.now().believed()).isGreaterThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
     }
 
     /** They were written a few minutes ago, and their dates say that it was decades. */
@@ -112,7 +112,7 @@ class ClockTest {
     void whatADeviceWritesIn1970StaysWhenTheTimeServerAnswers() throws Exception {
         Path data = home.resolve("Data");
         long week = Duration.ofDays(7).toMillis();
-        long lastYear = Dates.FIRST.toEpochMilli();
+        long lastYear = TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli();
         AtomicLong nanos = new AtomicLong();
         morning(data, Duration.ZERO);
         clock.set = Duration.between(Instant.now(), Instant.EPOCH);
@@ -122,14 +122,14 @@ class ClockTest {
         assertThat(calendar.now().isOlder(written, week)).isFalse();
         assertThat(calendar.now().isOlder(lastYear, week)).isTrue();
         calendar.save(calendar.now());
-        assertThat(DateFile.believed(data, Files.createDirectories(data.resolve("camera_1/payload")), clock.instant()))
+        assertThat(TrustedTimeFiles.trustedTime(data, Files.createDirectories(data.resolve("camera_1/payload")), clock.instant()))
                 .as("what clients read")
-                .isBefore(Dates.FIRST);
+                .isBefore(TrustedClock.EARLIEST_PLAUSIBLE);
         SweepClock restarted = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
         assertThat(restarted.now().isOlder(written, week)).as("after a restart").isFalse();
         assertThat(restarted.now().isOlder(lastYear, week)).isTrue();
-        nanos.addAndGet(Dates.DOUBT.toNanos());
-        clock.set = clock.set.plus(Dates.DOUBT);
+        nanos.addAndGet(TrustedClock.JUMP_GRACE_PERIOD.toNanos());
+        clock.set = clock.set.plus(TrustedClock.JUMP_GRACE_PERIOD);
         assertThat(restarted.now().isOlder(written, week)).isTrue();
     }
 

@@ -84,7 +84,7 @@ class WaitingKanbanIndexTest {
         for (int now = 100; now < 1_000; now += 20) {
             Map<String, QueueCount> counts = new HashMap<>(Map.of(queue, QueueCount.NOTHING));
             if (now < 500) {
-                counts.put(Names.spill(queue), new QueueCount(1, 0, false));
+                counts.put(Names.spillQueue(queue), new QueueCount(1, 0, false));
                 assertThat(waiting.locate(path)).isNotInstanceOf(WaitingKanbanIndex.KanbanLocation.Nowhere.class);
             }
             Queues.countSpills(counts);

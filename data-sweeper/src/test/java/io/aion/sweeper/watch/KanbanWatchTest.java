@@ -66,7 +66,7 @@ class KanbanWatchTest extends WatchScene {
         others.scheduleAtFixedRate(
                 () -> {
                     try {
-                        channel.basicPublish("", Names.LOG, null, body);
+                        channel.basicPublish("", Names.LOG_STREAM, null, body);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }

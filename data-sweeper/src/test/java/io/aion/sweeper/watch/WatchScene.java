@@ -20,7 +20,7 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.handling.KanbanReceiver;
 import io.aion.messaging.message.LogBatch;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.sweeper.waiting.Delays;
 import io.aion.sweeper.waiting.PathHash;
@@ -71,20 +71,20 @@ abstract class WatchScene {
     void prepare() throws Exception {
         connection = host.connect();
         channel = connection.createChannel();
-        channel.queueDeclare(Names.LOG, true, false, false, Map.of("x-queue-type", "stream"));
+        channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
         channel.exchangeDeclare(Names.DEAD, "fanout", true);
         channel.queueDeclare(Names.DEAD, true, false, false, Map.of("x-queue-type", "quorum"));
         channel.queueBind(Names.DEAD, Names.DEAD, "");
-        channel.exchangeDeclare(Names.after("camera"), "topic", true);
-        channel.queueBind(Names.LOG, Names.after("camera"), "#");
+        channel.exchangeDeclare(Names.afterExchange("camera"), "topic", true);
+        channel.queueBind(Names.LOG_STREAM, Names.afterExchange("camera"), "#");
         StringBuilder file = new StringBuilder("microservices:\n  camera:\n    command: [x]\n    nextService:\n");
         for (String service : RECEIVERS) {
             String queue = Names.beforeQueue(service, 1);
             channel.queueDeclare(
                     queue, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
-            channel.queueBind(queue, Names.after("camera"), service + ".*");
-            channel.exchangeDeclare(Names.after(service), "topic", true);
-            channel.queueBind(Names.LOG, Names.after(service), "#");
+            channel.queueBind(queue, Names.afterExchange("camera"), service + ".*");
+            channel.exchangeDeclare(Names.afterExchange(service), "topic", true);
+            channel.queueBind(Names.LOG_STREAM, Names.afterExchange(service), "#");
             file.append("      ")
                     .append(service)
                     .append(": [{name: ")
@@ -127,8 +127,8 @@ abstract class WatchScene {
                 .withFiles(
                         home.resolve("Data/camera_1").toString(),
                         List.of(home.resolve(file).toString()));
-        String id = KanbanId.first(CLOCK);
-        sender.send(Target.after("camera", service, 1), kanban, Trail.first(id, "camera", 1, 0))
+        String id = KanbanId.newFlowId(CLOCK);
+        sender.send(PublishTarget.onAfterExchange("camera", service, 1), kanban, Trail.first(id, "camera", 1, 0))
                 .get(60, TimeUnit.SECONDS);
     }
 
@@ -138,11 +138,11 @@ abstract class WatchScene {
                         Kanban.empty(),
                         Kanban.empty().withFiles("", List.of(home.resolve(file).toString())),
                         Kanban.empty())
-                .map(kanban -> new LogBatch.Copy(
-                        service + ".1", Trail.first(KanbanId.first(CLOCK), "camera", 1, 0), KanbanCodec.toJson(kanban)))
+                .map(kanban -> new LogBatch.KanbanCopy(
+                        service + ".1", Trail.first(KanbanId.newFlowId(CLOCK), "camera", 1, 0), KanbanCodec.toJson(kanban)))
                 .toList());
         sender.sendNotice(
-                        new Target(Names.after("camera"), Names.batchKey(1)), "camera", 1, LogBatch.CONTENT_TYPE, body)
+                        new PublishTarget(Names.afterExchange("camera"), Names.batchKey(1)), "camera", 1, LogBatch.CONTENT_TYPE, body)
                 .get(60, TimeUnit.SECONDS);
     }
 

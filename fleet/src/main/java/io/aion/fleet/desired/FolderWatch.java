@@ -44,7 +44,7 @@ final class FolderWatch implements AutoCloseable {
     public void close() {
         thread.interrupt();
         // A running callback may still be writing a revision.
-        Threads.untilInterrupted(() -> thread.join(CLOSE_MILLIS));
+        Threads.runUntilInterrupted(() -> thread.join(CLOSE_MILLIS));
     }
 
     interface WatchServices {

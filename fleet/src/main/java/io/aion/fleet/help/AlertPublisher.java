@@ -11,9 +11,9 @@ import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.BrokerConnection;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.spring.ManagementQueues;
 import io.aion.topology.Names;
@@ -52,28 +52,28 @@ public record AlertPublisher(BrokerAddress address, ManagementQueues management,
     private void publish(Channel channel, String service, byte[] body)
             throws IOException, InterruptedException, TimeoutException {
         // Address the input queue of the microservice's first instance.
-        Target target = Target.before(service, 1);
+        PublishTarget target = PublishTarget.forInstance(service, 1);
         // A new exchange briefly has no binding. RabbitMQ would confirm the kanban, but move it to the queue for
         // unrouted kanban.
         if (!mayBeBound(target)) {
             throw new IOException("its queue is not bound yet");
         }
-        String id = KanbanId.first(clock);
+        String id = KanbanId.newFlowId(clock);
         // The kanban starts a new flow, so its ID is also the flow's ID, and it has no parents.
-        Function<String, AMQP.BasicProperties> properties = sender -> TrailHeaders.write(
-                new Trail(id, id, List.of(), sender, 0, Micros.now(clock), 0, 0, ""), KanbanCodec.JSON);
+        Function<String, AMQP.BasicProperties> properties = sender -> TrailHeaders.toProperties(
+                new Trail(id, id, List.of(), sender, 0, Micros.now(clock), 0, 0, ""), KanbanCodec.JSON_CONTENT_TYPE);
         channel.confirmSelect();
         channel.basicPublish(target.exchange(), target.routingKey(), properties.apply(""), body);
         channel.waitForConfirmsOrDie(TIMEOUT_MS);
         // Also send a copy to the message history, without waiting for a confirm.
-        channel.basicPublish("", Names.LOG, DirectCopy.of(properties.apply(ByHand.SERVICE), target.exchange()), body);
+        channel.basicPublish("", Names.LOG_STREAM, DirectCopy.of(properties.apply(ManualAction.SERVICE), target.exchange()), body);
     }
 
     /**
      * Returns whether the target has a binding. Assumes so if RabbitMQ's management API is down, because publishing may
      * still work.
      */
-    private boolean mayBeBound(Target target) {
+    private boolean mayBeBound(PublishTarget target) {
         try {
             return management.isBound(target);
         } catch (IOException _) {

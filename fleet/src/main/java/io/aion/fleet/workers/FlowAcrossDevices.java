@@ -67,7 +67,7 @@ public record FlowAcrossDevices(
         Map<String, String> originals = new HashMap<>();
         hops.forEach((id, hop) -> {
             String parent = hop.path("parents").path(0).asString("");
-            if (hops.containsKey(parent) && id.equals(KanbanId.derived(parent, text(hop, "device"), 0, 0))) {
+            if (hops.containsKey(parent) && id.equals(KanbanId.derive(parent, text(hop, "device"), 0, 0))) {
                 originals.put(id, parent);
             }
         });

@@ -13,7 +13,7 @@ class FlowAcrossDevicesTest {
 
     @Test
     void eachHopComesOnceAndAfterItsParentThoughAClockIsBehind() {
-        String copy = KanbanId.derived("order", "press-1", 0, 0);
+        String copy = KanbanId.derive("order", "press-1", 0, 0);
         DeviceAnswer office = trace("office", """
                 {"id":"order","sent":"5"},
                 {"id":"pressed","parents":["%s"],"toService":"sink","sent":"6"},

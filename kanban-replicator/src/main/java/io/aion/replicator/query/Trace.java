@@ -1,6 +1,6 @@
 package io.aion.replicator.query;
 
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.replicator.store.StoredKanban;
 import java.util.List;
 import java.util.Map;
@@ -90,11 +90,11 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
      * then produced {@code kanban}.
      */
     private static boolean isResendFor(StoredKanban record, StoredKanban kanban) {
-        if (!ByHand.isRecord(record.service(), record.parents()) || record.sent() > kanban.entered()) {
+        if (!ManualAction.isRecord(record.service(), record.parents()) || record.sent() > kanban.entered()) {
             return false;
         }
-        ByHand manual = ByHand.read(record.key(), record.metadata());
+        ManualAction manual = ManualAction.read(record.key(), record.metadata());
         String to = manual.instance().service();
-        return manual.action().equals(ByHand.SENT_AGAIN) && (to.isEmpty() || to.equals(kanban.service()));
+        return manual.action().equals(ManualAction.SENT_AGAIN) && (to.isEmpty() || to.equals(kanban.service()));
     }
 }

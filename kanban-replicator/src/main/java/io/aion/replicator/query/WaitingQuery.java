@@ -1,7 +1,7 @@
 package io.aion.replicator.query;
 
 import io.aion.kanban.Kanban;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.ProblemException;
@@ -68,7 +68,7 @@ record WaitingQuery(
         }
         Set<String> services =
                 from.stream().map(entry -> entry.split("/", 2)[0]).collect(Collectors.toCollection(HashSet::new));
-        services.addAll(List.of(service, ByHand.SERVICE));
+        services.addAll(List.of(service, ManualAction.SERVICE));
         return Selection.ALL.ofServices(services);
     }
 

@@ -1,6 +1,6 @@
 package io.aion.replicator.query;
 
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.replicator.store.StoredKanban;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -109,8 +109,8 @@ final class WaitingSearch {
                 workTimes.add(entry.left() - entry.entered());
             }
         }
-        Optional<ByHand> manual = manualAction(entry);
-        if (manual.filter(one -> one.action().equals(ByHand.DROPPED)).isPresent()) {
+        Optional<ManualAction> manual = manualAction(entry);
+        if (manual.filter(one -> one.action().equals(ManualAction.DROPPED)).isPresent()) {
             handled.put(idOf(entry), new Handling(manual.get().instance().number(), entry.at()));
         } else if (!isDone() && entry.at() <= query.at() && (manual.isPresent() || query.receives(entry))) {
             addArrival(entry);
@@ -161,15 +161,15 @@ final class WaitingSearch {
     }
 
     /** Returns the manual action on one of this microservice's kanban, if the entry records one. */
-    private Optional<ByHand> manualAction(StoredKanban entry) {
+    private Optional<ManualAction> manualAction(StoredKanban entry) {
         return isManualAction(entry)
-                ? Optional.of(ByHand.read(entry.key(), entry.metadata()))
+                ? Optional.of(ManualAction.read(entry.key(), entry.metadata()))
                         .filter(manual -> manual.instance().service().equals(query.service()))
                 : Optional.empty();
     }
 
     private static boolean isManualAction(StoredKanban entry) {
-        return ByHand.isRecord(entry.service(), entry.parents());
+        return ManualAction.isRecord(entry.service(), entry.parents());
     }
 
     /** Returns the ID of the kanban that an entry refers to. For the record of a manual action, that is its parent. */

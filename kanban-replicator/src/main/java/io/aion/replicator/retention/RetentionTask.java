@@ -3,7 +3,7 @@ package io.aion.replicator.retention;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.Selection;
-import io.aion.time.Dates;
+import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,7 +35,7 @@ public final class RetentionTask implements AutoCloseable {
     private final Clock clock;
     private final SteadyClock steady;
     private final Instant startedAt;
-    private @Nullable Dates dates;
+    private @Nullable TrustedClock dates;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicLong removed = new AtomicLong();
 
@@ -109,8 +109,8 @@ public final class RetentionTask implements AutoCloseable {
      */
     private Selection expired(long before) {
         Selection old = Selection.ALL.before(before);
-        return Duration.between(startedAt, steady.now()).compareTo(Dates.DOUBT) < 0
-                ? old.since(Micros.of(Dates.FIRST))
+        return Duration.between(startedAt, steady.now()).compareTo(TrustedClock.JUMP_GRACE_PERIOD) < 0
+                ? old.since(Micros.of(TrustedClock.EARLIEST_PLAUSIBLE))
                 : old;
     }
 
@@ -119,22 +119,22 @@ public final class RetentionTask implements AutoCloseable {
      * until the jump has persisted, because a wrong clock would make the whole log expire at once.
      */
     private Instant trustedNow() {
-        Dates known = dates;
+        TrustedClock known = dates;
         if (known == null) {
-            known = new Dates(lastTrusted(), steady.now());
+            known = new TrustedClock(lastTrusted(), steady.now());
             dates = known;
         }
-        return known.at(clock.instant(), steady.now()).date();
+        return known.update(clock.instant(), steady.now()).time();
     }
 
     /**
      * Recovers the last trusted time from the log. The newest kanban may have been dated after a clock jump. This
-     * method therefore prefers a kanban that is older by at least {@link Dates#DOUBT}, the period for which a jump is
+     * method therefore prefers a kanban that is older by at least {@link TrustedClock#JUMP_GRACE_PERIOD}, the period for which a jump is
      * distrusted.
      */
     private Optional<Instant> lastTrusted() {
         Optional<Instant> newest = newest(Selection.ALL);
-        return newest.flatMap(date -> newest(Selection.ALL.before(Micros.of(date.minus(Dates.DOUBT)))))
+        return newest.flatMap(date -> newest(Selection.ALL.before(Micros.of(date.minus(TrustedClock.JUMP_GRACE_PERIOD)))))
                 .or(() -> newest);
     }
 

@@ -1,14 +1,14 @@
 package io.aion.replicator.store;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.log.LogEntry;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,16 +38,16 @@ public record KanbanDocument(RawKanban raw, String bad) {
      * @param now the current time in epoch microseconds
      */
     public static List<KanbanDocument> of(LogEntry entry, long now) {
-        if (Names.isProgress(entry.routingKey())) {
+        if (Names.isProgressKey(entry.routingKey())) {
             return List.of();
         }
-        return Names.isReceipt(entry.routingKey()) ? ofReceipt(entry, now) : List.of(ofKanban(entry, now));
+        return Names.isReceiptKey(entry.routingKey()) ? ofReceipt(entry, now) : List.of(ofKanban(entry, now));
     }
 
     /** Creates the document for an entry whose body can't be stored. */
     public static KanbanDocument bad(LogEntry entry, long now, String reason) {
-        String key = FinishedKey.read(entry.routingKey())
-                .map(FinishedKey::connectionKey)
+        String key = OutputRoutingKey.parse(entry.routingKey())
+                .map(OutputRoutingKey::connectionKey)
                 .orElse("");
         Builder document = new Builder(entry.trail(), entry, key, now, TRAIL_BYTES);
         document.addMessage(entry);
@@ -73,14 +73,14 @@ public record KanbanDocument(RawKanban raw, String bad) {
                 documents.add(document.finish(""));
             }
             return documents;
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             return List.of(bad(entry, now, e.reason()));
         }
     }
 
     private static KanbanDocument ofKanban(LogEntry entry, long now) {
         try {
-            KanbanCodec.Decoded decoded = entry.content();
+            KanbanCodec.DecodedBody decoded = entry.content();
             Builder document = new Builder(
                     entry.trail(), entry, decoded.kanban().routingConnectionKey(), now, TRAIL_BYTES + entry.size());
             document.addMessage(entry);
@@ -89,7 +89,7 @@ public record KanbanDocument(RawKanban raw, String bad) {
                 document.out.add(Fields.FOREIGN, true);
             }
             return document.finish("");
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             return bad(entry, now, e.reason());
         } catch (RuntimeException e) {
             // A bug in AION must not block the stream, so treat it like an unreadable body.
@@ -109,7 +109,7 @@ public record KanbanDocument(RawKanban raw, String bad) {
             this.trail = trail;
             // A microservice with "traced: yes" sends to a queue that it names itself. Store that queue as the key,
             // regardless of the connection key in the body.
-            Traced traced = Traced.read(entry.exchange(), entry.routingKey()).orElse(null);
+            TracedRoute traced = TracedRoute.parse(entry.exchange(), entry.routingKey()).orElse(null);
             service = traced == null ? serviceOf(trail, entry.exchange()) : traced.service();
             at = trail.sent() >= EARLIEST && trail.sent() <= now + MAX_SKEW ? trail.sent() : now;
             out = new BsonBuffer(expectedBytes);
@@ -134,8 +134,8 @@ public record KanbanDocument(RawKanban raw, String bad) {
         void addMessage(LogEntry entry) {
             out.addIfSet(
                     Fields.TO_DEVICE,
-                    FinishedKey.read(entry.routingKey())
-                            .map(FinishedKey::device)
+                    OutputRoutingKey.parse(entry.routingKey())
+                            .map(OutputRoutingKey::device)
                             .orElse(""));
             out.addIfSet(Fields.TO_SERVICE, DirectCopy.receiver(entry));
             out.add(Fields.SIZE, entry.size());

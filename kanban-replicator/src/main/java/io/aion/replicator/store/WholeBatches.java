@@ -44,7 +44,7 @@ final class WholeBatches {
 
     private static LogEntry message(BsonDocument stored) throws IOException {
         String service = stored.getString(Fields.SERVICE).getValue();
-        var properties = TrailHeaders.write(
+        var properties = TrailHeaders.toProperties(
                 service,
                 stored.getInt32(Fields.NUMBER).getValue(),
                 stored.getInt64(Fields.SENT).getValue(),
@@ -52,7 +52,7 @@ final class WholeBatches {
         String routingKey = stored.getString("routingKey").getValue();
         try (InputStream body = new GZIPInputStream(
                 new ByteArrayInputStream(stored.getBinary("gzip").getData()))) {
-            return new LogEntry(0, 0, properties, Names.after(service), routingKey, body.readAllBytes());
+            return new LogEntry(0, 0, properties, Names.afterExchange(service), routingKey, body.readAllBytes());
         }
     }
 }

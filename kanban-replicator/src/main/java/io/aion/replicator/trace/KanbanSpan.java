@@ -1,13 +1,13 @@
 package io.aion.replicator.trace;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.TraceContext;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.Micros;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param context the trace and span IDs
  * @param trail the kanban's IDs and timestamps
  * @param service the microservice that produced the kanban
- * @param key the connection key, or the target queue if the microservice named one itself ({@link Traced})
+ * @param key the connection key, or the target queue if the microservice named one itself ({@link TracedRoute})
  */
 record KanbanSpan(TraceContext context, Trail trail, String service, String key) {
 
@@ -29,15 +29,15 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
      * none. A receipt lists kanban that were handled without an output, and yields one span for each of them.
      */
     static List<KanbanSpan> of(LogEntry entry) {
-        if (Names.isProgress(entry.routingKey())) {
+        if (Names.isProgressKey(entry.routingKey())) {
             return List.of();
         }
-        if (Names.isReceipt(entry.routingKey())) {
+        if (Names.isReceiptKey(entry.routingKey())) {
             return ofReceipt(entry);
         }
         Trail trail = entry.trail();
-        String key = FinishedKey.read(entry.routingKey())
-                .map(FinishedKey::connectionKey)
+        String key = OutputRoutingKey.parse(entry.routingKey())
+                .map(OutputRoutingKey::connectionKey)
                 .orElse("");
         // A plain AMQP client does not set the send time.
         return List.of(of(trail.sent() == 0 ? trail.withSent(Micros.now(Clock.systemUTC())) : trail, entry, key));
@@ -46,14 +46,14 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
     private static List<KanbanSpan> ofReceipt(LogEntry entry) {
         try {
             return entry.receipt().stream().map(trail -> of(trail, entry, "")).toList();
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             // The kanban in this receipt can't be identified. The log stores the receipt with the reason.
             return List.of();
         }
     }
 
     private static KanbanSpan of(Trail trail, LogEntry entry, String key) {
-        Optional<Traced> traced = Traced.read(entry.exchange(), entry.routingKey());
+        Optional<TracedRoute> traced = TracedRoute.parse(entry.exchange(), entry.routingKey());
         if (traced.isPresent()) {
             return new KanbanSpan(
                     TraceContext.of(trail),

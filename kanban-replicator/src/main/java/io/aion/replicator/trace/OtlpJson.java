@@ -50,7 +50,7 @@ final class OtlpJson {
         json.writeArrayPropertyStart("attributes");
         attribute(json, "service.name", source.service());
         attribute(json, "service.namespace", "aion");
-        attribute(json, "service.instance.id", Names.instance(source.service(), source.number()));
+        attribute(json, "service.instance.id", Names.instanceName(source.service(), source.number()));
         attribute(json, "host.name", device);
         json.writeEndArray();
         json.writeEndObject();

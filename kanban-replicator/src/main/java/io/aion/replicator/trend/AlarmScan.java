@@ -87,7 +87,7 @@ final class AlarmScan implements LogScan {
             Map<String, Object> found = new HashMap<>();
             fields.forEach(path -> found.computeIfAbsent(path, _ -> TagValues.at(kanban.metadata(), path)));
             // The flow ID is the ID of the kanban that started this chain of kanban, and contains its time.
-            long at = KanbanId.time(kanban.flow()).orElse(sent);
+            long at = KanbanId.timestampMillis(kanban.flow()).orElse(sent);
             events.add(new LoggedAlarm(
                     kanban.id(), kanban.service(), sent, at, TagValues.eventTime(kanban.metadata(), "", 0), found));
         }

@@ -1,6 +1,6 @@
 package io.aion.replicator.trend;
 
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.replicator.store.LogScan;
 import io.aion.replicator.store.LogSection;
 import io.aion.replicator.store.StoredKanban;
@@ -112,7 +112,7 @@ final class TrendScan implements LogScan {
     @Override
     public boolean wants(String service) {
         return service.equals(readings.service)
-                || service.equals(ByHand.SERVICE)
+                || service.equals(ManualAction.SERVICE)
                 || query.rules().contains(service);
     }
 

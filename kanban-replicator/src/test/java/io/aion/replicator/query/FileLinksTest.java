@@ -57,7 +57,7 @@ class FileLinksTest {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())))) {
             AMQP.BasicProperties properties =
-                    TrailHeaders.write(Entries.trail("k", "k", "camera.front", 1), KanbanCodec.JSON);
+                    TrailHeaders.toProperties(Entries.trail("k", "k", "camera.front", 1), KanbanCodec.JSON_CONTENT_TYPE);
             byte[] body = KanbanCodec.toJson(Kanban.empty().withFiles(dataPath, files));
             Documents.write(
                     store,

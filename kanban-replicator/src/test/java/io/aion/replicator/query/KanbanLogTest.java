@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Entries;
@@ -100,9 +100,9 @@ class KanbanLogTest {
                         at(later + 8_000),
                         at(later + 9_000),
                         ""));
-        Trail again = new Trail("n", "a", List.of("a"), ByHand.SERVICE, 0, at(later), 0, 0, "");
-        byte[] body = KanbanCodec.toJson(new ByHand(ByHand.SENT_AGAIN, new Names.Instance("watch", 1)).kanban());
-        LogEntry entry = new LogEntry(0, 0, TrailHeaders.write(again, KanbanCodec.JSON), "", Names.LOG, body);
+        Trail again = new Trail("n", "a", List.of("a"), ManualAction.SERVICE, 0, at(later), 0, 0, "");
+        byte[] body = KanbanCodec.toJson(new ManualAction(ManualAction.SENT_AGAIN, new Names.Instance("watch", 1)).toKanban());
+        LogEntry entry = new LogEntry(0, 0, TrailHeaders.toProperties(again, KanbanCodec.JSON_CONTENT_TYPE), "", Names.LOG_STREAM, body);
         Documents.write(
                 store, List.of(KanbanDocument.of(entry, at(later)).getFirst().document()));
 

@@ -52,7 +52,7 @@ class ReleasedLogsTest {
                         .containsAll(kanban.properties());
             }
             assertThat(traces(log, all)).allMatch(Trace::complete);
-            assertThat(store.position(Names.LOG)).extracting(Position::id).isNotNull();
+            assertThat(store.position(Names.LOG_STREAM)).extracting(Position::id).isNotNull();
         }
     }
 

@@ -9,7 +9,7 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.log.LogEntry;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Entries;
@@ -131,9 +131,9 @@ class WaitingKanbanTest {
     void oneThatWasSentAgainWaitsSinceThenAndOneThatWasDroppedDoesNot() {
         sent("again", "default", 1);
         sent("dropped", "default", 2);
-        byHand(ByHand.DROPPED, "dropped", 3);
+        byHand(ManualAction.DROPPED, "dropped", 3);
         sent("new", "default", 4);
-        byHand(ByHand.SENT_AGAIN, "again", 5);
+        byHand(ManualAction.SENT_AGAIN, "again", 5);
         WaitingKanban waiting = waiting(3, 10, "1");
         assertThat(ids(waiting)).containsExactly("new", "again");
         assertThat(waiting.kanban().getLast().since()).isEqualTo("2026-01-01T00:00:05.000000Z");
@@ -160,15 +160,15 @@ class WaitingKanbanTest {
     }
 
     private void byHand(String action, String id, long at) {
-        Trail trail = new Trail(action + id, id, List.of(id), ByHand.SERVICE, 0, micros(at), 0, 0, "");
-        Kanban record = new ByHand(action, new Names.Instance("reader", 1)).kanban();
+        Trail trail = new Trail(action + id, id, List.of(id), ManualAction.SERVICE, 0, micros(at), 0, 0, "");
+        Kanban record = new ManualAction(action, new Names.Instance("reader", 1)).toKanban();
         entries.add(Entries.document(trail, record.metadata()).append(Fields.KEY, action));
     }
 
     private void direct(String id, String sender, String to, long at) {
         AMQP.BasicProperties copy = DirectCopy.of(
-                TrailHeaders.write(Trail.first(id, sender, 0, micros(at)), KanbanCodec.JSON), Names.before(to));
-        LogEntry entry = new LogEntry(0, 0, copy, "", Names.LOG, KanbanCodec.toJson(Kanban.of(Map.of())));
+                TrailHeaders.toProperties(Trail.first(id, sender, 0, micros(at)), KanbanCodec.JSON_CONTENT_TYPE), Names.beforeExchange(to));
+        LogEntry entry = new LogEntry(0, 0, copy, "", Names.LOG_STREAM, KanbanCodec.toJson(Kanban.of(Map.of())));
         entries.add(KanbanDocument.of(entry, micros(at)).getFirst().document());
     }
 

@@ -304,7 +304,7 @@ class BucketsTest {
             Trail trail;
             if (i < 20 || random.nextInt(3) == 0) {
                 Clock clock = Clock.fixed(Micros.toInstant(Entries.START + sent), ZoneOffset.UTC);
-                String id = random.nextInt(4) == 0 ? "order " + i : KanbanId.first(clock);
+                String id = random.nextInt(4) == 0 ? "order " + i : KanbanId.newFlowId(clock);
                 trail = Entries.trail(id, id, service, sent);
             } else {
                 Trail parent = trails.get(i - 1 - random.nextInt(20));
@@ -314,7 +314,7 @@ class BucketsTest {
                         }
                         : new String[] {parent.id()};
                 trail = Entries.trail(
-                        KanbanId.derived(parent.id(), service, 1, i), parent.flow(), service, sent, parents);
+                        KanbanId.derive(parent.id(), service, 1, i), parent.flow(), service, sent, parents);
             }
             trails.add(trail);
             Object value = values.get(random.nextInt(values.size()));

@@ -31,7 +31,7 @@ class KanbanDocumentTest {
         LogEntry entry = new LogEntry(
                 9,
                 1,
-                TrailHeaders.write(Entries.trail("k2", "k1", "watch", 900, "k1", "k0"), KanbanCodec.JSON),
+                TrailHeaders.toProperties(Entries.trail("k2", "k1", "watch", 900, "k1", "k0"), KanbanCodec.JSON_CONTENT_TYPE),
                 "after.watch",
                 "found.1",
                 KanbanCodec.toJson(kanban));
@@ -90,7 +90,7 @@ class KanbanDocumentTest {
     @Test
     void whatNamedAnotherDeviceSaysWhereItLeftFor() {
         AMQP.BasicProperties properties =
-                TrailHeaders.write(Entries.trail("k2", "k1", "watch", 900, "k1"), KanbanCodec.JSON);
+                TrailHeaders.toProperties(Entries.trail("k2", "k1", "watch", 900, "k1"), KanbanCodec.JSON_CONTENT_TYPE);
         Kanban kanban = Kanban.of(Map.of("load", 3)).withNextDeviceName("edge.2");
         LogEntry left = new LogEntry(
                 9, 1, properties, "after.watch", Names.afterKey("x.y", 1, "edge.2"), KanbanCodec.toJson(kanban));
@@ -117,7 +117,7 @@ class KanbanDocumentTest {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .contentType(Receipt.CONTENT_TYPE)
                 .appId("watch")
-                .headers(Map.of(TrailHeaders.NUMBER, 2, TrailHeaders.SENT, Entries.START + 9))
+                .headers(Map.of(TrailHeaders.INSTANCE_NUMBER, 2, TrailHeaders.SENT, Entries.START + 9))
                 .build();
         String one = "{\"id\":\"x%d\",\"flow\":\"f\",\"parent\":\"k%d\",\"entered\":%d,\"left\":%d}";
         byte[] body = bytes("[" + one.formatted(1, 1, Entries.START + 1, Entries.START + 2) + ","

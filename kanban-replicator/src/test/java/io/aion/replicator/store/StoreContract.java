@@ -7,7 +7,7 @@ import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.retention.RetentionLimits;
 import io.aion.replicator.retention.RetentionTask;
-import io.aion.time.Dates;
+import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
 import java.math.BigInteger;
 import java.time.Clock;
@@ -232,7 +232,7 @@ abstract class StoreContract {
         device.restart();
         device.log("after");
         assertThat(device.sweep()).isZero();
-        device.pass(Dates.DOUBT);
+        device.pass(TrustedClock.JUMP_GRACE_PERIOD);
         assertThat(device.sweep()).isEqualTo(1);
         assertThat(oldest()).isEqualTo("after");
     }

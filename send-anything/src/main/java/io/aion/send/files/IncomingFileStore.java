@@ -2,7 +2,7 @@ package io.aion.send.files;
 
 import io.aion.kanban.KanbanId;
 import io.aion.send.protocol.Frame;
-import io.aion.time.DateFile;
+import io.aion.time.TrustedTimeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -63,7 +63,7 @@ public final class IncomingFileStore implements AutoCloseable {
      * the name.
      */
     public static String key(String device, String queue, String kanban) {
-        return KanbanId.derived(kanban, device + '\0' + queue, 0, 0);
+        return KanbanId.derive(kanban, device + '\0' + queue, 0, 0);
     }
 
     public Path folder(String owner) {
@@ -187,7 +187,7 @@ public final class IncomingFileStore implements AutoCloseable {
         // The wall clock may have jumped ahead, so check again with the trusted date from DateFile, which ignores such
         // jumps. That date is read only if a transfer seems to be expired.
         if (!expired.isEmpty()) {
-            for (Path transfer : expired(expired, DateFile.believed(data, staging, clock))) {
+            for (Path transfer : expired(expired, TrustedTimeFiles.trustedTime(data, staging, clock))) {
                 deleteIdle(owner, transfer);
             }
         }

@@ -227,7 +227,7 @@ final class IncomingTransfers implements AutoCloseable {
     }
 
     private static org.slf4j.spi.LoggingEventBuilder warning(Frame.Offer offer) {
-        return KanbanLogLine.about(LOG.atWarn(), offer.kanban(), null);
+        return KanbanLogLine.withIds(LOG.atWarn(), offer.kanban(), null);
     }
 
     /**

@@ -38,7 +38,7 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         if (!message.hasPaths()) {
             return message.body();
         }
-        KanbanCodec.Decoded decoded =
+        KanbanCodec.DecodedBody decoded =
                 KanbanCodec.decode(properties.getContentType(), message.body(), KanbanLimits.GRPC);
         // A "foreign" body is not in the kanban format, so it has no paths to rewrite.
         if (decoded.foreign()) {
@@ -100,7 +100,7 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         headers.put(TrailHeaders.PARENT, id);
         return properties
                 .builder()
-                .messageId(KanbanId.derived(id, device, 0, 0))
+                .messageId(KanbanId.derive(id, device, 0, 0))
                 .correlationId(Objects.requireNonNullElse(properties.getCorrelationId(), id))
                 .headers(headers)
                 .build();

@@ -1,7 +1,7 @@
 package io.aion.send.incoming;
 
 import com.google.protobuf.Message;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
@@ -88,7 +88,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
         this.remote = remote;
         this.response = response;
         this.onEnd = onEnd;
-        id = KanbanId.first(context.clock());
+        id = KanbanId.newFlowId(context.clock());
     }
 
     @Override
@@ -108,7 +108,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
             if (state != null && !complete) {
                 state.transfer().recordBytes(message.getSerializedSize(), state.files());
             }
-        } catch (IOException | BadKanban e) {
+        } catch (IOException | InvalidKanbanException e) {
             refuse(IncomingTransfers.describe(e));
         }
     }
@@ -192,7 +192,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
                 }
                 call.files().close();
                 publish(call);
-            } catch (IOException | BadKanban e) {
+            } catch (IOException | InvalidKanbanException e) {
                 refuse(IncomingTransfers.describe(e));
                 respond(UploadStatusCode.Failed, refusal);
             }
@@ -219,7 +219,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
                 message.getNextNumber(),
                 false,
                 kanban.routingConnectionKey(),
-                MessageProperties.pack(TrailHeaders.write(trail, KanbanCodec.JSON)),
+                MessageProperties.pack(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE)),
                 KanbanCodec.toJson(kanban, KanbanLimits.GRPC),
                 false,
                 "");
@@ -246,7 +246,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
     /** Records the refusal and deletes the received files. It does not send the response. */
     private void refuse(String reason) {
         refusal = reason;
-        KanbanLogLine.about(LOG.atWarn(), id, id)
+        KanbanLogLine.withIds(LOG.atWarn(), id, id)
                 .log("a kanban of {}, a device with the original AION, is refused: {}", remote, reason);
         if (state != null) {
             discard(state.files());

@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP;
 import io.aion.log.DirectCopy;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.Micros;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.send.plan.IncomingRoute;
 import io.aion.send.protocol.Frame;
@@ -273,7 +273,7 @@ final class QueuePublisher implements AutoCloseable {
                 byte[] body = localizer.body(this.device, message, properties, direct.owner());
                 // Log the kanban first, so that it precedes the outputs that the next service derives from it.
                 CompletableFuture<Void> logged = log.forward(
-                        Target.queue(Names.LOG),
+                        PublishTarget.forQueue(Names.LOG_STREAM),
                         DirectCopy.of(sent, direct.target().exchange()),
                         body);
                 CompletableFuture<Void> arrived = rabbit.forward(direct.target(), sent, body);

@@ -1,7 +1,7 @@
 package io.aion.send.outgoing;
 
 import io.aion.cache.Payloads;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanbanpb.devices.SendKanban;
@@ -126,7 +126,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            delivery.giveBack();
+            delivery.requeue();
         }
     }
 
@@ -144,19 +144,19 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             checkNotEnded();
             // Skip the notices that ask a device to erase logged kanban. They refer to kanban by ID, and aion-core has
             // no such IDs.
-            if (!delivery.trail().service().equals(Names.ERASURES)) {
+            if (!delivery.trail().service().equals(Names.ERASURES_QUEUE)) {
                 upload(upload, transfer, queue, delivery);
                 onAccepted.run();
             }
-            delivery.handled();
-        } catch (UnsendableException | BadKanban e) {
-            delivery.park("not sent on to device '" + context.peer().name() + "': " + e.getMessage());
+            delivery.acknowledge();
+        } catch (UnsendableException | InvalidKanbanException e) {
+            delivery.deadLetter("not sent on to device '" + context.peer().name() + "': " + e.getMessage());
             return upload.isStarted() ? String.valueOf(e.getMessage()) : "";
         } catch (IOException e) {
             // Let the running uploads of other queues finish.
             firstFailure.compareAndSet(null, e.getMessage());
             finish(false);
-            delivery.giveBack();
+            delivery.requeue();
         } finally {
             context.traffic().end(transfer);
             inFlight.remove(delivery);
@@ -187,7 +187,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             throw new UnsendableException(
                     "it runs the original AION, which knows no payloads; write them to files instead");
         }
-        KanbanCodec.checkForGrpc(kanban);
+        KanbanCodec.checkGrpcNesting(kanban);
         if (!kanban.fileList().isEmpty()) {
             context.traffic().begin(transfer);
         }

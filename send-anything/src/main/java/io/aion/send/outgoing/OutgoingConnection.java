@@ -89,7 +89,7 @@ final class OutgoingConnection implements AutoCloseable {
                     UnansweredKanban sent = removeUnanswered(answer.sequence());
                     if (sent != null) {
                         Kanban withFiles = sent.hasFiles() ? sent.delivery().kanban() : null;
-                        sent.delivery().handled();
+                        sent.delivery().acknowledge();
                         if (withFiles != null) {
                             files.freePayloads(sent.window().queue, withFiles);
                         }
@@ -118,7 +118,7 @@ final class OutgoingConnection implements AutoCloseable {
     }
 
     private void deadLetter(UnansweredKanban sent, String reason) {
-        sent.delivery().park("not sent on to device '" + context.peer().name() + "': " + reason);
+        sent.delivery().deadLetter("not sent on to device '" + context.peer().name() + "': " + reason);
     }
 
     /**
@@ -154,7 +154,7 @@ final class OutgoingConnection implements AutoCloseable {
 
     /** Returns whether a kanban references files or payloads. A foreign message, which is not a kanban, has neither. */
     private static boolean hasFiles(Delivery delivery) {
-        return !delivery.foreign()
+        return !delivery.isForeign()
                 && (!delivery.kanban().fileList().isEmpty() || Payloads.handedOn(delivery.kanban()) != null);
     }
 
@@ -195,7 +195,7 @@ final class OutgoingConnection implements AutoCloseable {
         boolean byKey = queue.service().isEmpty();
         // If the message came without an ID, send the ID that was assigned when it was read, so that logs and traces
         // agree on both devices.
-        var properties = delivery.named()
+        var properties = delivery.hasMessageId()
                 ? delivery.properties()
                 : delivery.properties()
                         .builder()
@@ -223,14 +223,14 @@ final class OutgoingConnection implements AutoCloseable {
                 packed,
                 delivery.body(),
                 // Whether the body has paths that the receiver must rewrite.
-                !delivery.foreign() && (!fileOwner.isEmpty() || sent.hasDataPath()),
+                !delivery.isForeign() && (!fileOwner.isEmpty() || sent.hasDataPath()),
                 fileOwner);
     }
 
     private void requeue(long number) {
         UnansweredKanban sent = removeUnanswered(number);
         if (sent != null) {
-            sent.delivery().giveBack();
+            sent.delivery().requeue();
         }
     }
 

@@ -101,7 +101,7 @@ final class OutgoingTransfers implements AutoCloseable {
                 context.traffic().end(transfer);
             }
         });
-        new OutgoingTransfer(this, queue, delivery, transfer, stored).run(!delivery.repeated());
+        new OutgoingTransfer(this, queue, delivery, transfer, stored).run(!delivery.isRedelivered());
         return stored;
     }
 
@@ -125,7 +125,7 @@ final class OutgoingTransfers implements AutoCloseable {
     /** Records why a queue's transfer is waiting, and logs the first reason. */
     void reportWait(Peer.DeviceQueue queue, Delivery delivery, String reason) {
         if (waitReasons.put(queue.queue(), reason) == null) {
-            KanbanLogLine.about(LOG.atWarn(), delivery.trail())
+            KanbanLogLine.withIds(LOG.atWarn(), delivery.trail())
                     .log(
                             "the files of a kanban for device {} in {} have to wait: {}; trying again until they are there",
                             context.peer().name(),

@@ -57,8 +57,8 @@ final class RedeliveryMemory {
      */
     void deliver(String queue, Delivery delivery, Consumer<Delivery> consumer) {
         Delivery tracked = new TrackedDelivery(this, queue, delivery, trail(queue, delivery));
-        if (delivery.repeated() && wasAccepted(queue, delivery.trail().id())) {
-            tracked.handled();
+        if (delivery.isRedelivered() && wasAccepted(queue, delivery.trail().id())) {
+            tracked.acknowledge();
         } else {
             consumer.accept(tracked);
         }
@@ -78,7 +78,7 @@ final class RedeliveryMemory {
 
     /** Returns whether a kanban has files, but arrived without an ID of its own. */
     private static boolean needsStableId(Delivery delivery) {
-        return !delivery.named() && !delivery.kanban().fileList().isEmpty();
+        return !delivery.hasMessageId() && !delivery.kanban().fileList().isEmpty();
     }
 
     /**
@@ -87,7 +87,7 @@ final class RedeliveryMemory {
      */
     private Trail trail(String queue, Delivery delivery) {
         Trail trail = delivery.trail();
-        String earlierId = needsStableId(delivery) && delivery.repeated() ? reclaimId(queue, delivery) : "";
+        String earlierId = needsStableId(delivery) && delivery.isRedelivered() ? reclaimId(queue, delivery) : "";
         if (!earlierId.isEmpty()) {
             trail = new Trail(
                     earlierId,
@@ -146,18 +146,18 @@ final class RedeliveryMemory {
         }
 
         @Override
-        public boolean foreign() {
-            return came.foreign();
+        public boolean isForeign() {
+            return came.isForeign();
         }
 
         @Override
-        public boolean repeated() {
-            return came.repeated();
+        public boolean isRedelivered() {
+            return came.isRedelivered();
         }
 
         @Override
-        public int number() {
-            return came.number();
+        public int instanceNumber() {
+            return came.instanceNumber();
         }
 
         @Override
@@ -171,22 +171,22 @@ final class RedeliveryMemory {
         }
 
         @Override
-        public void handled() {
+        public void acknowledge() {
             memory.rememberAccepted(queue, trail.id());
-            came.handled();
+            came.acknowledge();
         }
 
         @Override
-        public void park(String reason) {
-            came.park(reason);
+        public void deadLetter(String reason) {
+            came.deadLetter(reason);
         }
 
         @Override
-        public void giveBack() {
+        public void requeue() {
             if (needsStableId(came)) {
                 memory.rememberId(trail.id(), queue, came);
             }
-            came.giveBack();
+            came.requeue();
         }
     }
 }

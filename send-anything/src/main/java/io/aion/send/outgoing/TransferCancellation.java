@@ -59,7 +59,7 @@ record TransferCancellation(DeviceSenderContext context, ReentrantLock reading) 
         for (Peer.DeviceQueue queue : context.peer().queues()) {
             readers.read(queue.queue(), context.settings().window(), delivery -> {
                 if (delivery.trail().id().equals(kanban)) {
-                    delivery.park("not sent on to device '" + context.peer().name() + "': " + REASON);
+                    delivery.deadLetter("not sent on to device '" + context.peer().name() + "': " + REASON);
                     found.countDown();
                 } else {
                     others.add(delivery);
@@ -69,7 +69,7 @@ record TransferCancellation(DeviceSenderContext context, ReentrantLock reading) 
         try {
             return found.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
-            readers.close(() -> others.forEach(Delivery::giveBack));
+            readers.close(() -> others.forEach(Delivery::requeue));
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.aion.send.plan;
 
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names;
-import io.aion.topology.Numbers;
+import io.aion.topology.InstanceNumbers;
 import java.util.List;
 
 /**
@@ -23,7 +23,7 @@ public sealed interface IncomingRoute {
      * @param target the input of the receiving instance
      * @param owner the folder name of that instance, {@code <service>_<number>}
      */
-    record Direct(Target target, String owner) implements IncomingRoute {}
+    record Direct(PublishTarget target, String owner) implements IncomingRoute {}
 
     /**
      * Routes the kanban as an output of the local microservice that has the same name as its producer.
@@ -31,7 +31,7 @@ public sealed interface IncomingRoute {
      * @param target that microservice's output exchange, which also feeds the log
      * @param owner the folder name of that microservice's instance
      */
-    record Finished(Target target, String owner) implements IncomingRoute {}
+    record Finished(PublishTarget target, String owner) implements IncomingRoute {}
 
     /**
      * The kanban cannot be routed.
@@ -58,7 +58,7 @@ public sealed interface IncomingRoute {
      */
     static IncomingRoute of(ServicesFile file, String ownName, Address address) {
         if (isErasure(address)) {
-            return new Direct(Target.queue(Names.ERASURES), Names.ERASURES);
+            return new Direct(PublishTarget.forQueue(Names.ERASURES_QUEUE), Names.ERASURES_QUEUE);
         }
         return address.byKey() ? bySender(file, ownName, address) : toService(file, ownName, address);
     }
@@ -84,7 +84,7 @@ public sealed interface IncomingRoute {
 
     /** Returns whether the message is an erasure: a notice to delete the kanban with certain IDs. */
     private static boolean isErasure(Address address) {
-        return address.byKey() && address.service().equals(Names.ERASURES);
+        return address.byKey() && address.service().equals(Names.ERASURES_QUEUE);
     }
 
     /**
@@ -117,7 +117,7 @@ public sealed interface IncomingRoute {
                     + "' takes no kanban; remove withoutKanban in services.yml there");
         }
         int number = number(address, service);
-        return new Direct(Target.before(service.name(), number), owner(service, number));
+        return new Direct(PublishTarget.forInstance(service.name(), number), owner(service, number));
     }
 
     private static IncomingRoute bySender(ServicesFile file, String ownName, Address address) {
@@ -127,7 +127,7 @@ public sealed interface IncomingRoute {
                     + "' go on; add '" + address.service() + "' with its nextService to services.yml there");
         }
         int number = number(address, sender);
-        return new Finished(Target.after(sender.name(), address.connectionKey(), number), owner(sender, number));
+        return new Finished(PublishTarget.onAfterExchange(sender.name(), address.connectionKey(), number), owner(sender, number));
     }
 
     private static String owner(Microservice service, int number) {
@@ -136,6 +136,6 @@ public sealed interface IncomingRoute {
 
     /** Returns the local instance number. It wraps around if the microservice has fewer instances on this device. */
     private static int number(Address address, Microservice service) {
-        return Numbers.same(Math.max(1, address.number()), service.scale());
+        return InstanceNumbers.sameOrWrapped(Math.max(1, address.number()), service.scale());
     }
 }

@@ -3,7 +3,7 @@ package io.aion.send.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.send.protocol.Frame;
-import io.aion.time.Dates;
+import io.aion.time.TrustedClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ class IncomingFileStoreTest {
             assertThat(names(data)).containsExactly("active", "broken");
             fileStore.clean(now.plus(Duration.ofDays(8)));
             assertThat(names(data)).as("the data-sweeper is off").containsExactly("active", "broken");
-            fileStore.clean(now.plus(Duration.ofDays(8)).plus(Dates.DOUBT));
+            fileStore.clean(now.plus(Duration.ofDays(8)).plus(TrustedClock.JUMP_GRACE_PERIOD));
             assertThat(names(data)).containsExactly("active");
             assertThat(active.isStored()).isFalse();
         }

@@ -19,7 +19,7 @@ class KanbanLocalizerTest {
                     TrailHeaders.ENTERED, now + ahead - 50,
                     TrailHeaders.LEFT, now + ahead - 20,
                     TrailHeaders.SENT, now + ahead - 10,
-                    TrailHeaders.NUMBER, 2);
+                    TrailHeaders.INSTANCE_NUMBER, 2);
             assertThat(KanbanLocalizer.headers(there, now))
                     .isEqualTo(Map.of(
                             TrailHeaders.ENTERED,
@@ -28,7 +28,7 @@ class KanbanLocalizerTest {
                             now - 10,
                             TrailHeaders.SENT,
                             now,
-                            TrailHeaders.NUMBER,
+                            TrailHeaders.INSTANCE_NUMBER,
                             2));
         }
         assertThat(KanbanLocalizer.headers(Map.of(), now)).isEqualTo(Map.of(TrailHeaders.SENT, now));

@@ -2,7 +2,7 @@ package io.aion.send.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.send.plan.IncomingRoute.Address;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names;
@@ -31,21 +31,21 @@ class IncomingRouteTest {
     @Test
     void anEntryLeadsToTheInstanceOfThatNumberOrToOneThatIsThere() {
         assertThat(of("recorder", 2, false))
-                .isEqualTo(new IncomingRoute.Direct(Target.before("recorder", 2), "recorder_2"));
+                .isEqualTo(new IncomingRoute.Direct(PublishTarget.forInstance("recorder", 2), "recorder_2"));
         assertThat(of("recorder", 3, false))
-                .isEqualTo(new IncomingRoute.Direct(Target.before("recorder", 1), "recorder_1"));
+                .isEqualTo(new IncomingRoute.Direct(PublishTarget.forInstance("recorder", 1), "recorder_1"));
     }
 
     @Test
     void aNamedDeviceTakesItAsIfItsSenderHadFinishedItThere() {
         assertThat(of("sensor", 5, true))
-                .isEqualTo(new IncomingRoute.Finished(Target.after("sensor", "alert", 1), "sensor_1"));
+                .isEqualTo(new IncomingRoute.Finished(PublishTarget.onAfterExchange("sensor", "alert", 1), "sensor_1"));
     }
 
     @Test
     void anErasureOfTheOtherDeviceGoesToTheDataSweeper() {
-        assertThat(of(Names.ERASURES, 1, true))
-                .isEqualTo(new IncomingRoute.Direct(Target.queue(Names.ERASURES), Names.ERASURES));
+        assertThat(of(Names.ERASURES_QUEUE, 1, true))
+                .isEqualTo(new IncomingRoute.Direct(PublishTarget.forQueue(Names.ERASURES_QUEUE), Names.ERASURES_QUEUE));
     }
 
     @Test
@@ -69,6 +69,6 @@ class IncomingRouteTest {
         assertThat(refusal(from("edge-4", "recorder", false))).contains("'edge-4'");
         assertThat(from("edge-1", "sensor", true)).as("leads to recorder").isInstanceOf(IncomingRoute.Finished.class);
         assertThat(refusal(from("edge-4", "sensor", true))).contains("send to 'recorder'");
-        assertThat(from("edge-1", Names.ERASURES, true)).isInstanceOf(IncomingRoute.Direct.class);
+        assertThat(from("edge-1", Names.ERASURES_QUEUE, true)).isInstanceOf(IncomingRoute.Direct.class);
     }
 }

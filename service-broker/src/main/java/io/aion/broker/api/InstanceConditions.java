@@ -89,8 +89,8 @@ final class InstanceConditions {
         // the state.
         String reason = status.state() instanceof InstanceState.NotHandling(InstanceStall stuck)
                         && !stuck.outage().isEmpty()
-                        && !stuck.outage().contains(StuckQueue.NEXT_FULL)
-                ? stuck.outage().replace(StuckQueue.CANT_JUDGE, "")
+                        && !stuck.outage().contains(StuckQueue.NEXT_QUEUE_FULL)
+                ? stuck.outage().replace(StuckQueue.CANNOT_JUDGE_PREFIX, "")
                 : cause.map(first -> first.what().replace(facts.id() + ": ", ""))
                         .orElse(status.state().reason(now));
         // Count the wait from the last exit if that is later, because a job may have run and exited between two calls.
@@ -150,7 +150,7 @@ final class InstanceConditions {
             case InstanceState.NotHandling(InstanceStall stuck)
             when stuck.outage().isEmpty() -> Condition.NOT_HANDLING;
             case InstanceState.NotHandling(InstanceStall stuck) ->
-                stuck.outage().startsWith(StuckQueue.CANT_JUDGE) ? Condition.CANT_JUDGE : Condition.OUTAGE;
+                stuck.outage().startsWith(StuckQueue.CANNOT_JUDGE_PREFIX) ? Condition.CANT_JUDGE : Condition.OUTAGE;
             case InstanceState.NotConnected _ -> Condition.NOT_HANDLING;
             case InstanceState.Draining _ -> status.since().isEmpty() ? Condition.NOT_HANDLING : Condition.RESTING;
             case InstanceState.Waiting _, InstanceState.Stopping _, InstanceState.Stopped _ -> Condition.RESTING;

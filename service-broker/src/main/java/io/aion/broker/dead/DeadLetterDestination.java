@@ -3,7 +3,7 @@ package io.aion.broker.dead;
 import io.aion.broker.rabbit.KanbanMover.Destination;
 import io.aion.broker.topology.Ownership;
 import io.aion.messaging.message.DeadHeaders;
-import io.aion.messaging.message.DeadHeaders.Dead;
+import io.aion.messaging.message.DeadHeaders.FailureInfo;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.util.Map;
@@ -26,6 +26,6 @@ record DeadLetterDestination(String queue, String service, String reason, Clock 
 
     @Override
     public Map<String, Object> headers(Map<String, Object> headers) {
-        return DeadHeaders.add(headers, new Dead(reason, queue, service, Ownership.instanceOf(queue), clock.instant()));
+        return DeadHeaders.addTo(headers, new FailureInfo(reason, queue, service, Ownership.instanceOf(queue), clock.instant()));
     }
 }

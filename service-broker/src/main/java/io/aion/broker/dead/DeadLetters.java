@@ -1,7 +1,7 @@
 package io.aion.broker.dead;
 
 import io.aion.messaging.BrokerAddress;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -107,9 +107,9 @@ public final class DeadLetters implements AutoCloseable {
         HeldQueue.HeldMessage held = found.get().held();
         Instant now = clock.instant();
         String destination = resender.publish(found.get().queue(), held.message());
-        actionLog.write(ByHand.SENT_AGAIN, held.message().getProps(), now);
+        actionLog.write(ManualAction.SENT_AGAIN, held.message().getProps(), now);
         held(found.get().queue()).acknowledge(held);
-        KanbanLogLine.about(log.atInfo(), held.message().getProps())
+        KanbanLogLine.withIds(log.atInfo(), held.message().getProps())
                 .log(
                         "sent kanban {} of {} again to {}",
                         id,
@@ -138,9 +138,9 @@ public final class DeadLetters implements AutoCloseable {
         }
         held(found.get().queue()).acknowledge(found.get().held());
         if (recorded) {
-            actionLog.write(ByHand.DROPPED, found.get().held().message().getProps(), clock.instant());
+            actionLog.write(ManualAction.DROPPED, found.get().held().message().getProps(), clock.instant());
         }
-        KanbanLogLine.about(log.atInfo(), found.get().held().message().getProps())
+        KanbanLogLine.withIds(log.atInfo(), found.get().held().message().getProps())
                 .log("dropped kanban {} of {}", id, describe(found.get().queue()));
         return true;
     }

@@ -8,7 +8,7 @@ import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.topology.Ownership;
 import io.aion.services.Microservice;
 import io.aion.topology.Names;
-import io.aion.topology.Numbers;
+import io.aion.topology.InstanceNumbers;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class Drain {
     public List<Drained> toService(String service, Microservice target) throws IOException, InterruptedException {
         List<Drained> results = new ArrayList<>();
         for (QueueState queue : drainingQueues(service)) {
-            int number = Numbers.same(Math.max(1, Ownership.instanceOf(queue.name())), target.scale());
+            int number = InstanceNumbers.sameOrWrapped(Math.max(1, Ownership.instanceOf(queue.name())), target.scale());
             results.add(drain(queue.name(), new ToService(target.name(), number)));
         }
         return results;
@@ -133,7 +133,7 @@ public final class Drain {
     private record ToService(String service, int number) implements Destination {
         @Override
         public String exchange() {
-            return Names.before(service);
+            return Names.beforeExchange(service);
         }
 
         @Override

@@ -6,7 +6,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.Micros;
@@ -53,7 +53,7 @@ final class ManualActionLog {
             channel = open;
             publish(open, action, parked, time, clock);
         } catch (IOException | ShutdownSignalException e) {
-            KanbanLogLine.about(log.atWarn(), parked)
+            KanbanLogLine.withIds(log.atWarn(), parked)
                     .log("the trace of kanban {} lacks the step '{}': {}", parked.getMessageId(), action, e.toString());
         }
     }
@@ -65,16 +65,16 @@ final class ManualActionLog {
             return;
         }
         Trail original = TrailHeaders.read(parked, clock);
-        DeadHeaders.Dead dead = DeadHeaders.read(parked.getHeaders() == null ? Map.of() : parked.getHeaders());
+        DeadHeaders.FailureInfo dead = DeadHeaders.read(parked.getHeaders() == null ? Map.of() : parked.getHeaders());
         Names.Instance instance = dead.service().isEmpty()
                 ? Names.instanceOf(dead.queue())
                 : new Names.Instance(dead.service(), dead.number());
         // The entry is a child of the parked kanban. It has no instance number, handler times or trace context.
         Trail trail = new Trail(
-                KanbanId.first(clock),
+                KanbanId.newFlowId(clock),
                 original.flow(),
                 List.of(original.id()),
-                ByHand.SERVICE,
+                ManualAction.SERVICE,
                 0,
                 Micros.of(time),
                 0,
@@ -82,8 +82,8 @@ final class ManualActionLog {
                 "");
         channel.basicPublish(
                 "",
-                Names.LOG,
-                TrailHeaders.write(trail, KanbanCodec.JSON),
-                KanbanCodec.toJson(new ByHand(action, instance).kanban()));
+                Names.LOG_STREAM,
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
+                KanbanCodec.toJson(new ManualAction(action, instance).toKanban()));
     }
 }

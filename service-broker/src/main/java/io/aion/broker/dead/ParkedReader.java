@@ -2,13 +2,13 @@ package io.aion.broker.dead;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Envelope;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.TrailHeaders;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -29,7 +29,7 @@ final class ParkedReader {
     static Parked read(String virtualHost, String queue, HeldQueue.HeldMessage held, Clock clock) {
         AMQP.BasicProperties properties = held.message().getProps();
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
-        DeadHeaders.Dead dead = DeadHeaders.read(headers);
+        DeadHeaders.FailureInfo dead = DeadHeaders.read(headers);
         Envelope envelope = held.message().getEnvelope();
         boolean unrouted = queue.equals(Names.UNROUTED);
         byte[] body = held.message().getBody();
@@ -38,7 +38,7 @@ final class ParkedReader {
         try {
             kanban = KanbanCodec.decode(properties.getContentType(), body, KanbanLimits.GRPC)
                     .kanban();
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             fault = String.valueOf(e.getMessage());
         }
         String reason = unrouted ? unroutedReason(envelope) : dead.reason();
@@ -66,7 +66,7 @@ final class ParkedReader {
      */
     private static String unroutedReason(Envelope envelope) {
         String route = envelope.getRoutingKey() + " of " + envelope.getExchange();
-        FinishedKey key = FinishedKey.read(envelope.getRoutingKey()).orElse(new FinishedKey("", 0, ""));
+        OutputRoutingKey key = OutputRoutingKey.parse(envelope.getRoutingKey()).orElse(new OutputRoutingKey("", 0, ""));
         if (key.number() == 0 && envelope.getExchange().startsWith(Names.AFTER_PREFIX)) {
             return "the routing key '" + envelope.getRoutingKey() + "' of " + envelope.getExchange()
                     + " must be <connectionKey>.<MS_NUMBER>, such as default.1";

@@ -39,7 +39,7 @@ record ParkedResender(ParkedConnections connections, Duration timeout, String ow
                             + "with aionctl send");
         }
         String destination = exchange.isEmpty() ? key : exchange + " " + key;
-        Map<String, Object> newHeaders = new HashMap<>(DeadHeaders.without(headers));
+        Map<String, Object> newHeaders = new HashMap<>(DeadHeaders.removeFrom(headers));
         // Mark the message with the time at which it was parked. A connector that writes to a machine uses this header
         // to tell an operator's resend from a duplicate: each resend has a new value, and a duplicate repeats the
         // value.

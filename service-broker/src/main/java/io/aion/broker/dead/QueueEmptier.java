@@ -8,7 +8,7 @@ import io.aion.broker.rabbit.QueueState;
 import io.aion.broker.rabbit.QueueTakeover;
 import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.topology.Ownership;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -177,8 +177,8 @@ public final class QueueEmptier {
         Instant now = clock.instant();
         ManualActionLog.publish(
                 channel,
-                ByHand.DROPPED,
-                DeadHeaders.of(kanban, new DeadHeaders.Dead("", queue, "", 0, now)),
+                ManualAction.DROPPED,
+                DeadHeaders.toDeadLetterProperties(kanban, new DeadHeaders.FailureInfo("", queue, "", 0, now)),
                 now,
                 clock);
     }

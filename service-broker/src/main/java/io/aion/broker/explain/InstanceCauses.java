@@ -106,7 +106,7 @@ public final class InstanceCauses {
      */
     private static Cause stuckRule(InstanceId id, InstanceStall stuck, String problem, RabbitFacts rabbit) {
         if (!rabbit.fullAfter().isEmpty()
-                && (stuck.outage().isEmpty() || stuck.outage().contains(StuckQueue.NEXT_FULL))) {
+                && (stuck.outage().isEmpty() || stuck.outage().contains(StuckQueue.NEXT_QUEUE_FULL))) {
             return nextQueueFull(stuck.outage().isEmpty() ? CauseCode.STUCK : CauseCode.RULE_CANT_JUDGE, id, rabbit);
         }
         return stuck.outage().isEmpty()

@@ -40,7 +40,7 @@ public record InstanceId(String service, int number, int copy) implements Compar
     /** Returns a name such as {@code load-watch-002}, or {@code load-watch-002.3} for its third copy. */
     @Override
     public String toString() {
-        return Names.instance(service, number) + (copy == 1 ? "" : "." + copy);
+        return Names.instanceName(service, number) + (copy == 1 ? "" : "." + copy);
     }
 
     /**
@@ -52,7 +52,7 @@ public record InstanceId(String service, int number, int copy) implements Compar
     public record InstanceNumber(String service, int number) {
         @Override
         public String toString() {
-            return Names.instance(service, number);
+            return Names.instanceName(service, number);
         }
     }
 }

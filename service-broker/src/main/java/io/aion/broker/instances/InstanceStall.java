@@ -47,7 +47,7 @@ public record InstanceStall(
 
     String describe(Instant now) {
         // A rule (a microservice that runs inside AION) reports a complete description, which starts with this prefix.
-        if (outage.startsWith(StuckQueue.CANT_JUDGE)) {
+        if (outage.startsWith(StuckQueue.CANNOT_JUDGE_PREFIX)) {
             return outage;
         }
         if (!outage.isEmpty()) {

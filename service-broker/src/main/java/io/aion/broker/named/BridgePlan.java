@@ -8,7 +8,7 @@ import io.aion.broker.topology.Policy;
 import io.aion.broker.topology.QueueSize;
 import io.aion.broker.topology.TopologyLimits;
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -29,7 +29,7 @@ final class BridgePlan {
 
     private static final String TOPIC = "topic";
 
-    private final SortedMap<String, Traced> planned = new TreeMap<>();
+    private final SortedMap<String, TracedRoute> planned = new TreeMap<>();
     private final Host host;
     private final String hostName;
     private final boolean isOwnHost;
@@ -65,7 +65,7 @@ final class BridgePlan {
                 length += HostPlan.patternLength(bridge);
             }
         }
-        for (Map.Entry<QueueId, Traced> entry : desired.bridges().entrySet()) {
+        for (Map.Entry<QueueId, TracedRoute> entry : desired.bridges().entrySet()) {
             if (!entry.getKey().virtualHost().equals(hostName)) {
                 continue;
             }
@@ -86,11 +86,11 @@ final class BridgePlan {
      *
      * @param length the length of the policy's pattern with this bridge included
      */
-    private String findConflict(String bridge, Traced traced, SortedSet<String> named, int length) {
+    private String findConflict(String bridge, TracedRoute traced, SortedSet<String> named, int length) {
         QueueInfo existing = host.queues().get(bridge);
         String type = host.tracedExchange().orElse(TOPIC);
         if (!type.equals(TOPIC)) {
-            return "the exchange '" + Traced.EXCHANGE + "' exists as " + type + " but should be " + TOPIC
+            return "the exchange '" + TracedRoute.EXCHANGE + "' exists as " + type + " but should be " + TOPIC
                     + "; nothing was changed. Rename it, or remove 'traced'";
         }
         if (existing != null && !existing.plain()) {
@@ -137,7 +137,7 @@ final class BridgePlan {
             QueueInfo existing = host.queues().get(bridge);
             if (existing != null
                     && existing.policy().equals(NamedPolicies.BRIDGES)
-                    && host.traced().contains(new QueueBinding(traced.target(), Traced.to(traced.target())))
+                    && host.traced().contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())))
                     && host.traced().contains(copyBinding())) {
                 ready.add(new QueueId(hostName, bridge));
             }
@@ -158,11 +158,11 @@ final class BridgePlan {
             return;
         }
         if (host.tracedExchange().isEmpty()) {
-            actions.add(new NamedAction.MakeExchange(hostName, Traced.EXCHANGE, TOPIC));
+            actions.add(new NamedAction.MakeExchange(hostName, TracedRoute.EXCHANGE, TOPIC));
         }
         routeCopies(actions);
-        new TreeSet<>(planned.values().stream().map(Traced::target).toList())
-                .forEach(target -> bind(new QueueBinding(target, Traced.to(target)), actions));
+        new TreeSet<>(planned.values().stream().map(TracedRoute::target).toList())
+                .forEach(target -> bind(new QueueBinding(target, TracedRoute.bindingKeyFor(target)), actions));
         for (String bridge : planned.keySet()) {
             if (!host.queues().containsKey(bridge)) {
                 actions.add(new NamedAction.MakeQueue(new QueueId(hostName, bridge)));
@@ -179,7 +179,7 @@ final class BridgePlan {
                 actions.add(new NamedAction.MakeQueue(new QueueId(hostName, copyQueue)));
             }
             bind(copyBinding(), actions);
-        } else if (host.queues().containsKey(Names.LOG)) {
+        } else if (host.queues().containsKey(Names.LOG_STREAM)) {
             // The log queue is created by another reconciler, so it may be missing briefly.
             bind(copyBinding(), actions);
         }
@@ -188,13 +188,13 @@ final class BridgePlan {
     /** Returns the binding that receives the copies for the log. */
     private QueueBinding copyBinding() {
         return isOwnHost
-                ? new QueueBinding(Names.LOG, Traced.EVERYTHING)
-                : new QueueBinding(copyQueue, Traced.FROM_BRIDGES);
+                ? new QueueBinding(Names.LOG_STREAM, TracedRoute.ALL_BINDING_KEY)
+                : new QueueBinding(copyQueue, TracedRoute.LOCAL_BINDING_KEY);
     }
 
     private void bind(QueueBinding binding, List<NamedAction> actions) {
         if (!host.traced().contains(binding)) {
-            actions.add(new NamedAction.Bind(Traced.EXCHANGE, new QueueId(hostName, binding.queue()), binding.key()));
+            actions.add(new NamedAction.Bind(TracedRoute.EXCHANGE, new QueueId(hostName, binding.queue()), binding.key()));
         }
     }
 

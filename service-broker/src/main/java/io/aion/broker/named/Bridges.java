@@ -3,7 +3,7 @@ package io.aion.broker.named;
 import io.aion.broker.topology.Ownership;
 import io.aion.services.Microservice;
 import io.aion.services.NamedQueues;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  * @param untraced the outputs that can't be traced and are written directly, with the reason
  */
 public record Bridges(
-        Map<String, String> names, SortedMap<QueueId, Traced> bridges, SortedMap<QueueId, String> untraced) {
+        Map<String, String> names, SortedMap<QueueId, TracedRoute> bridges, SortedMap<QueueId, String> untraced) {
 
     /** RabbitMQ's limit on the length of a queue name or routing key, in bytes. */
     static final int MAX_NAME_BYTES = 255;
@@ -49,7 +49,7 @@ public record Bridges(
             return NONE;
         }
         Map<String, String> names = new LinkedHashMap<>();
-        SortedMap<QueueId, Traced> bridges = new TreeMap<>();
+        SortedMap<QueueId, TracedRoute> bridges = new TreeMap<>();
         SortedMap<QueueId, String> untraced = new TreeMap<>();
         boolean isOwn = host.get().equals(own.virtualHost());
         // Registers the bridge for a target queue and returns its name. A target that gets no bridge keeps its name.
@@ -59,9 +59,9 @@ public record Bridges(
             if (isOwn && Ownership.isReserved(target)) {
                 return target;
             }
-            Traced traced = new Traced(service.name(), number, target, isOwn ? "" : host.get());
-            QueueId id = new QueueId(host.get(), traced.bridge());
-            if (traced.key().getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
+            TracedRoute traced = new TracedRoute(service.name(), number, target, isOwn ? "" : host.get());
+            QueueId id = new QueueId(host.get(), traced.bridgeQueue());
+            if (traced.logRoutingKey().getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
                 untraced.put(
                         id,
                         "'traced' has no effect on '" + target
@@ -71,7 +71,7 @@ public record Bridges(
                 return target;
             }
             bridges.put(id, traced);
-            return traced.bridge();
+            return traced.bridgeQueue();
         };
         named.get().to().forEach((variable, targets) -> {
             List<String> replaced = targets.stream().map(bridged).toList();

@@ -3,7 +3,7 @@ package io.aion.broker.named;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names.Instance;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ public record NamedTopology(
         SortedSet<UserAccess> access,
         SortedMap<String, String> faults,
         SortedSet<String> ownReads,
-        SortedMap<QueueId, Traced> bridges,
+        SortedMap<QueueId, TracedRoute> bridges,
         Map<Instance, QueueId> origins,
         List<SkippedQueue> unmade) {
 
@@ -82,7 +82,7 @@ public record NamedTopology(
      * Without a reader, returns the text {@code queue NAME}.
      */
     public String receiver(QueueId id) {
-        String name = bridges.get(id) instanceof Traced bridge ? bridge.target() : id.name();
+        String name = bridges.get(id) instanceof TracedRoute bridge ? bridge.target() : id.name();
         SortedSet<String> readers = queues.getOrDefault(new QueueId(id.virtualHost(), name), QueueUsers.NOBODY)
                 .readers();
         return readers.isEmpty() ? "queue " + name : readers.getFirst();
@@ -106,7 +106,7 @@ public record NamedTopology(
 
     /** Returns the name of the queue that collects copies of traced messages in other virtual hosts. */
     public String copyQueue() {
-        return Traced.copies(own.virtualHost());
+        return TracedRoute.logCopyQueue(own.virtualHost());
     }
 
     /** Returns why one of a queue's users can't be created, or empty if all can. */

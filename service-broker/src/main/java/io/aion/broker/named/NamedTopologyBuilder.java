@@ -4,7 +4,7 @@ import io.aion.broker.topology.Ownership;
 import io.aion.services.Microservice;
 import io.aion.services.NamedQueues;
 import io.aion.topology.Names.Instance;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ final class NamedTopologyBuilder {
     /** The queues in AION's virtual host that microservices read as AION's default user. */
     private final SortedSet<String> ownReads = new TreeSet<>();
 
-    private final SortedMap<QueueId, Traced> bridges = new TreeMap<>();
+    private final SortedMap<QueueId, TracedRoute> bridges = new TreeMap<>();
     /** The input queue of each instance that runs a user's program, as opposed to a built-in connector. */
     private final Map<Instance, QueueId> origins = new LinkedHashMap<>();
 

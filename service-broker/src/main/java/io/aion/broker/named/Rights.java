@@ -1,7 +1,7 @@
 package io.aion.broker.named;
 
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.Collection;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -19,10 +19,10 @@ public record Rights(String configure, String write, String read) {
     public static final Rights USER = new Rights("^$", ".*", ".*");
     /**
      * Matches the objects that AION needs to read. These are the dead-letter queue, and the queue that collects copies
-     * of {@linkplain Traced traced} messages for the log. The exchanges of both queues are included, because binding to
+     * of {@linkplain TracedRoute traced} messages for the log. The exchanges of both queues are included, because binding to
      * an exchange requires read permission on it.
      */
-    private static final String AION_OBJECTS = "^(" + Names.DEAD + "|" + Traced.EXCHANGE + "(\\.[^.]+)?)$";
+    private static final String AION_OBJECTS = "^(" + Names.DEAD + "|" + TracedRoute.EXCHANGE + "(\\.[^.]+)?)$";
     /** The permissions of AION's management user in virtual hosts where it declares and binds queues. */
     public static final Rights MANAGER = new Rights(".*", ".*", AION_OBJECTS);
     /** The value of {@link #MANAGER} in earlier versions, which is upgraded when found. */

@@ -20,14 +20,14 @@ final class DeliveryBuffer {
     /** A batch ends with the delivery that reaches this size. */
     private static final int BATCH_BYTES = 1 << 20;
 
-    private record SpooledDelivery(Envelope envelope, AMQP.BasicProperties properties, Spool.Body body) {}
+    private record SpooledDelivery(Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body) {}
 
     private final Spool spool = new Spool();
     private final BlockingQueue<SpooledDelivery> waiting = new LinkedBlockingQueue<>();
 
     void add(Delivery delivery) {
         waiting.add(
-                new SpooledDelivery(delivery.getEnvelope(), delivery.getProperties(), spool.keep(delivery.getBody())));
+                new SpooledDelivery(delivery.getEnvelope(), delivery.getProperties(), spool.store(delivery.getBody())));
     }
 
     int size() {
@@ -49,13 +49,13 @@ final class DeliveryBuffer {
         long bytes = 0;
         SpooledDelivery next = waiting.poll(wait.toMillis(), TimeUnit.MILLISECONDS);
         while (next != null) {
-            byte[] body = next.body().take();
+            byte[] body = next.body().readAndRelease();
             batch.add(new Delivery(next.envelope(), next.properties(), body));
             bytes += body.length;
             // A ReadingBatch, a single message that holds many kanban, ends the list. If the caller fails to move the
             // list, it sends all of it again. The list must therefore stay short, because a receiver remembers only a
             // limited number of IDs to detect duplicates.
-            next = bytes < BATCH_BYTES && !ReadingBatch.is(next.properties()) && batch.size() < maxCount
+            next = bytes < BATCH_BYTES && !ReadingBatch.isBatch(next.properties()) && batch.size() < maxCount
                     ? waiting.poll()
                     : null;
         }

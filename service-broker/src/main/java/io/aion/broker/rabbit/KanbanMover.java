@@ -11,7 +11,7 @@ import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.connection.QueueDepths.Depth;
 import io.aion.messaging.message.ReadingBatch;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,8 +84,8 @@ public final class KanbanMover {
         String key();
 
         /** Returns the target of one kanban, or empty if it needs no further delivery. */
-        default Optional<Target> target(Envelope sent) {
-            return Optional.of(new Target(exchange(), key()));
+        default Optional<PublishTarget> target(Envelope sent) {
+            return Optional.of(new PublishTarget(exchange(), key()));
         }
 
         /**
@@ -145,7 +145,7 @@ public final class KanbanMover {
             throws IOException, InterruptedException {
         Channel channel = channel();
         try {
-            Optional<Depth> depth = QueueDepths.ask(channel, from);
+            Optional<Depth> depth = QueueDepths.readBeforeConsuming(channel, from);
             if (depth.isEmpty()) {
                 return new MoveResult(0, from + NO_ANSWER);
             }
@@ -193,7 +193,7 @@ public final class KanbanMover {
         while (messages < prefetched || System.nanoTime() < deadline + (bypassed ? timeLimit.toNanos() : 0)) {
             List<Delivery> batch = buffer.next(POLL_INTERVAL, BATCH);
             if (batch.isEmpty()) {
-                OptionalInt left = QueueDepths.left(channel, from);
+                OptionalInt left = QueueDepths.readWhileConsuming(channel, from);
                 boolean empty = left.isPresent() && left.getAsInt() == 0 && buffer.isEmpty();
                 // RabbitMQ's count excludes messages in transit to this consumer. So trust "empty" only once the
                 // expected number has arrived, or after the last poll.
@@ -225,12 +225,12 @@ public final class KanbanMover {
                 deadline = System.nanoTime() + timeLimit.toNanos();
             }
             messages += batch.size();
-            count += ReadingBatch.count(batch);
+            count += ReadingBatch.countKanban(batch);
             // With a continuous sender the queue is never empty, so it is enough to have caught up.
             if (!bypassed
                     && messages >= waiting
                     && buffer.isEmpty()
-                    && QueueDepths.left(channel, from).orElse(BATCH) < BATCH) {
+                    && QueueDepths.readWhileConsuming(channel, from).orElse(BATCH) < BATCH) {
                 if (!bypass.open()) {
                     return finish(receiver, consumerTag, to, returned, count);
                 }
@@ -261,7 +261,7 @@ public final class KanbanMover {
                 break;
             }
             channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
-            moved += ReadingBatch.count(batch);
+            moved += ReadingBatch.countKanban(batch);
         }
         return new MoveResult(moved, "");
     }
@@ -313,7 +313,7 @@ public final class KanbanMover {
     String publish(Channel channel, List<Delivery> batch, Destination to, AtomicReference<@Nullable Return> returned)
             throws IOException, InterruptedException {
         for (Delivery delivery : batch) {
-            if (to.target(delivery.getEnvelope()).orElse(null) instanceof Target(String exchange, String key)) {
+            if (to.target(delivery.getEnvelope()).orElse(null) instanceof PublishTarget(String exchange, String key)) {
                 for (Delivery kanban : ReadingBatch.unpack(delivery)) {
                     // Publish as mandatory, so that RabbitMQ returns a message that reaches no queue.
                     channel.basicPublish(exchange, key, true, properties(kanban.getProperties(), to), kanban.getBody());

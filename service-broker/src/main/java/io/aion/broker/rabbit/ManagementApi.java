@@ -53,10 +53,10 @@ final class ManagementApi implements AutoCloseable {
     ManagementApi(URI url, Duration timeout) {
         ManagementAddress address = new ManagementAddress(url);
         this.authorization = address.authorization();
-        this.base = address.api();
+        this.base = address.apiUrl();
         this.timeout = timeout;
         try {
-            tls = "https".equals(url.getScheme()) ? BrokerTls.context(url).getSocketFactory() : null;
+            tls = "https".equals(url.getScheme()) ? BrokerTls.createSslContext(url).getSocketFactory() : null;
         } catch (IOException e) {
             throw new IllegalArgumentException("aion.rabbitmq.management-url: " + e.getMessage(), e);
         }

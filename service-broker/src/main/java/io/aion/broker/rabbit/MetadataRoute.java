@@ -5,7 +5,7 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.MessageProperties;
 import io.aion.broker.named.QueueId;
 import io.aion.broker.rabbit.QueueRelay.Outgoing;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
 import io.aion.messaging.message.KanbanLogLine;
@@ -35,10 +35,10 @@ record MetadataRoute(QueueId source, String targetHost, String target, BooleanSu
     @Override
     public Optional<Outgoing> convert(Delivery delivery) {
         AMQP.BasicProperties original = delivery.getProperties();
-        String trace = TrailHeaders.text(original, TrailHeaders.TRACEPARENT);
+        String trace = TrailHeaders.stringValue(original, TrailHeaders.TRACEPARENT);
         AMQP.BasicProperties properties = MessageProperties.MINIMAL_PERSISTENT_BASIC
                 .builder()
-                .contentType(KanbanCodec.JSON)
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .messageId(original.getMessageId())
                 .correlationId(original.getCorrelationId())
                 .headers(trace.isEmpty() ? Map.of() : Map.of(TrailHeaders.TRACEPARENT, trace))
@@ -49,8 +49,8 @@ record MetadataRoute(QueueId source, String targetHost, String target, BooleanSu
                     .kanban();
             return Optional.of(
                     new Outgoing("", target, properties, JsonMapper.shared().writeValueAsBytes(kanban.metadata())));
-        } catch (BadKanban | JacksonException e) {
-            KanbanLogLine.about(log.atWarn(), original)
+        } catch (InvalidKanbanException | JacksonException e) {
+            KanbanLogLine.withIds(log.atWarn(), original)
                     .log(
                             "kanban {} of {} is moved to the dead-letter queue: {}",
                             original.getMessageId(),

@@ -13,7 +13,7 @@ import io.aion.broker.topology.NamedPolicies;
 import io.aion.broker.topology.Policy;
 import io.aion.broker.topology.QueueSize;
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -201,14 +201,14 @@ final class NamedObserver {
                         .filter(bindings -> !bindings.isEmpty())
                         .isPresent();
         Optional<String> traced =
-                api.find("/exchanges/" + host + "/" + Traced.EXCHANGE).map(node -> text(node, "type"));
+                api.find("/exchanges/" + host + "/" + TracedRoute.EXCHANGE).map(node -> text(node, "type"));
         return Optional.of(
                 new Host(dead, bound, traced, traced.isPresent() ? tracedBindings(host) : Set.of(), queues, policies));
     }
 
     private Set<QueueBinding> tracedBindings(String host) throws IOException, InterruptedException {
         Set<QueueBinding> result = new HashSet<>();
-        Optional<JsonNode> bindings = api.find("/exchanges/" + host + "/" + Traced.EXCHANGE + "/bindings/source");
+        Optional<JsonNode> bindings = api.find("/exchanges/" + host + "/" + TracedRoute.EXCHANGE + "/bindings/source");
         if (bindings.isEmpty()) {
             return result;
         }

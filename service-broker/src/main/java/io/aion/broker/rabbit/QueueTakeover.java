@@ -80,7 +80,7 @@ public final class QueueTakeover implements AutoCloseable {
 
     private static Depth depth(Channel channel, String queue) throws IOException {
         for (int attempt = 0; attempt < DEPTH_ATTEMPTS; attempt++) {
-            Optional<Depth> depth = QueueDepths.ask(channel, queue);
+            Optional<Depth> depth = QueueDepths.readBeforeConsuming(channel, queue);
             if (depth.isPresent()) {
                 return depth.get();
             }
@@ -146,7 +146,7 @@ public final class QueueTakeover implements AutoCloseable {
                 }
                 channel.basicAck(old.getLast().getEnvelope().getDeliveryTag(), true);
                 messages += old.size();
-                count += ReadingBatch.count(old);
+                count += ReadingBatch.countKanban(old);
             }
             if (old.size() < batch.size()) {
                 return new MoveResult(count, "");
@@ -192,7 +192,7 @@ public final class QueueTakeover implements AutoCloseable {
                 return batch;
             }
             if (polls >= POLLS_IF_EMPTY) {
-                remaining = QueueDepths.left(channel, queue);
+                remaining = QueueDepths.readWhileConsuming(channel, queue);
                 if (remaining.equals(OptionalInt.of(0)) && buffer.isEmpty()) {
                     break;
                 }

@@ -3,15 +3,15 @@ package io.aion.broker.rabbit;
 import com.rabbitmq.client.Envelope;
 import io.aion.broker.topology.HoldPlan;
 import io.aion.broker.topology.TopologyAction;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import io.aion.time.SteadyClock;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
-import io.aion.topology.Numbers;
+import io.aion.topology.InstanceNumbers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -224,7 +224,7 @@ final class SourceHold {
             return true;
         }
         KanbanMover.MoveResult moved =
-                mover.move(Names.HELD, new ToRoutes(file, blocked), false, () -> execute(plan.release()));
+                mover.move(Names.HOLD_QUEUE, new ToRoutes(file, blocked), false, () -> execute(plan.release()));
         halfReleased = !moved.trouble().isEmpty();
         if (halfReleased) {
             return moved.count() > 0;
@@ -242,7 +242,7 @@ final class SourceHold {
         }
         return phase == Phase.NONE
                 ? List.of()
-                : List.of("an edge is being moved: new kanban wait in " + Names.HELD
+                : List.of("an edge is being moved: new kanban wait in " + Names.HOLD_QUEUE
                         + " until those under way have arrived");
     }
 
@@ -308,21 +308,21 @@ final class SourceHold {
         }
 
         @Override
-        public Optional<Target> target(Envelope sent) {
+        public Optional<PublishTarget> target(Envelope sent) {
             // The exchange is named after the source, as in "after.camera".
             String name = Names.unescape(
                     sent.getExchange().substring(sent.getExchange().indexOf('.') + 1));
             Microservice source = file.microservice(name).orElse(file.renamed().get(name));
-            FinishedKey key = FinishedKey.read(sent.getRoutingKey()).orElse(null);
+            OutputRoutingKey key = OutputRoutingKey.parse(sent.getRoutingKey()).orElse(null);
             if (source == null || key == null) {
-                return Optional.of(new Target(exchange(), sent.getRoutingKey()));
+                return Optional.of(new PublishTarget(exchange(), sent.getRoutingKey()));
             }
             // A kanban that ends its flow is routed only to the log, which already has it.
             return InstanceRoutes.of(file).endsFlow(source.name(), key.connectionKey())
                     ? Optional.empty()
-                    : Optional.of(new Target(
-                            Names.route(source.name()),
-                            Names.afterKey(key.connectionKey(), Numbers.same(key.number(), source.scale()))));
+                    : Optional.of(new PublishTarget(
+                            Names.routeExchange(source.name()),
+                            Names.afterKey(key.connectionKey(), InstanceNumbers.sameOrWrapped(key.number(), source.scale()))));
         }
     }
 }

@@ -154,7 +154,7 @@ final class SpillChannel {
 
     /** Returns whether a queue has at most the given number of ready kanban. */
     boolean hasAtMost(String queue, long kanban) throws IOException {
-        return QueueDepths.ask(channel, queue)
+        return QueueDepths.readBeforeConsuming(channel, queue)
                 .filter(depth -> depth.ready() <= kanban)
                 .isPresent();
     }

@@ -217,7 +217,7 @@ final class TopologyExecutor {
      */
     private static boolean isEmpty(Channel channel, String queue, boolean evenIfRead)
             throws IOException, InterruptedException {
-        Optional<Depth> depth = QueueDepths.ask(channel, queue);
+        Optional<Depth> depth = QueueDepths.readBeforeConsuming(channel, queue);
         if (depth.isEmpty() || depth.get().ready() > 0) {
             return false;
         }
@@ -227,7 +227,7 @@ final class TopologyExecutor {
         CountDownLatch delivered = new CountDownLatch(1);
         channel.basicQos(1);
         channel.basicConsume(queue, false, (tag, delivery) -> delivered.countDown(), tag -> {});
-        return QueueDepths.left(channel, queue).equals(OptionalInt.of(0))
+        return QueueDepths.readWhileConsuming(channel, queue).equals(OptionalInt.of(0))
                 && !delivered.await(DELIVERY_LAG.toMillis(), TimeUnit.MILLISECONDS);
     }
 

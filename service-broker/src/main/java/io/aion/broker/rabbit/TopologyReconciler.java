@@ -404,7 +404,7 @@ public final class TopologyReconciler implements AutoCloseable {
     private boolean isQuiet(ObservedTopology observed) {
         return !report.hasAlarm()
                 && !observer.anyHalfFull(settings.limits().queueBytes())
-                && !observed.queues().containsKey(Names.HELD)
+                && !observed.queues().containsKey(Names.HOLD_QUEUE)
                 && pendingFile.flatMap(WaitingFile::pendingEdges).isEmpty();
     }
 

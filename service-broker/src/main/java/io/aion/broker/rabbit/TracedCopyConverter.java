@@ -8,7 +8,7 @@ import io.aion.broker.rabbit.QueueRelay.Outgoing;
 import io.aion.kanban.KanbanId;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ final class TracedCopyConverter implements QueueRelay.Route {
 
     @Override
     public QueueId source() {
-        return new QueueId(host, Traced.copies(ownHost));
+        return new QueueId(host, TracedRoute.logCopyQueue(ownHost));
     }
 
     @Override
@@ -60,22 +60,22 @@ final class TracedCopyConverter implements QueueRelay.Route {
     public Optional<Outgoing> convert(Delivery delivery) {
         String key = delivery.getEnvelope().getRoutingKey();
         // The key of a copy is its bridge's name, without a virtual host. The host is added below, for the log.
-        Optional<Traced> bridge =
-                Traced.read(key).filter(traced -> traced.virtualHost().isEmpty());
+        Optional<TracedRoute> bridge =
+                TracedRoute.parse(key).filter(traced -> traced.virtualHost().isEmpty());
         if (bridge.isEmpty()) {
             log.warn("{} is for copies from bridges; a message with the key '{}' is dropped", source(), key);
         }
-        return bridge.map(traced -> new Traced(traced.service(), traced.number(), traced.target(), host))
+        return bridge.map(traced -> new TracedRoute(traced.service(), traced.number(), traced.target(), host))
                 .map(traced -> copy(traced, delivery.getProperties(), delivery.getBody()));
     }
 
-    private Outgoing copy(Traced traced, AMQP.BasicProperties properties, byte[] body) {
+    private Outgoing copy(TracedRoute traced, AMQP.BasicProperties properties, byte[] body) {
         Map<String, Object> original = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         Instant forwardedAt = forwardedAt(original).orElseGet(clock::instant);
         Map<String, Object> headers = new HashMap<>(original);
         // Drop RabbitMQ's own headers, and CC and BCC, by which it would route the copy to further queues.
         headers.keySet().removeIf(name -> name.startsWith("x-") || name.equals("CC") || name.equals("BCC"));
-        headers.put(TrailHeaders.NUMBER, traced.number());
+        headers.put(TrailHeaders.INSTANCE_NUMBER, traced.number());
         // Keep the send time only if this microservice has set it. A microservice that passes on the headers it
         // received also passes on an old time.
         if (!traced.service().equals(properties.getAppId()) || !headers.containsKey(TrailHeaders.SENT)) {
@@ -83,12 +83,12 @@ final class TracedCopyConverter implements QueueRelay.Route {
         }
         String id = properties.getMessageId();
         return new Outgoing(
-                Traced.EXCHANGE,
-                traced.key(),
+                TracedRoute.EXCHANGE,
+                traced.logRoutingKey(),
                 properties
                         .builder()
                         .appId(traced.service())
-                        .messageId(id == null || id.isEmpty() ? deriveId(traced.bridge(), forwardedAt, body) : id)
+                        .messageId(id == null || id.isEmpty() ? deriveId(traced.bridgeQueue(), forwardedAt, body) : id)
                         .headers(headers)
                         .userId(null)
                         .expiration(null)
@@ -115,7 +115,7 @@ final class TracedCopyConverter implements QueueRelay.Route {
     /** Derives an ID that stays the same on redelivery, but differs between identical messages of the same second. */
     private String deriveId(String key, Instant forwardedAt, byte[] body) {
         String fingerprint = host + "/" + key + "@" + forwardedAt.getEpochSecond() + "#" + Arrays.hashCode(body);
-        return KanbanId.derived(fingerprint, Traced.EXCHANGE, body.length, duplicates.ordinal(fingerprint));
+        return KanbanId.derive(fingerprint, TracedRoute.EXCHANGE, body.length, duplicates.ordinal(fingerprint));
     }
 
     /** Returns when the bridge forwarded the message, from its {@code x-death} header. */

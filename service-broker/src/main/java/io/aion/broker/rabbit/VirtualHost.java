@@ -58,7 +58,7 @@ final class VirtualHost {
      * between two polls.
      */
     void invalidateIfReplaced(ObservedTopology observed) {
-        ready &= observed.queues().containsKey(Names.LOG);
+        ready &= observed.queues().containsKey(Names.LOG_STREAM);
     }
 
     /** Returns how RabbitMQ's settings differ from those that AION ships. */

@@ -67,7 +67,7 @@ final class HintConsumer {
     /** Checks for the queue on a separate channel, because consuming a missing queue would close the shared one. */
     private static boolean exists(Connection connection, String service) throws IOException, TimeoutException {
         try (Channel probe = connection.createChannel()) {
-            probe.queueDeclarePassive(Names.activate(service));
+            probe.queueDeclarePassive(Names.activationQueue(service));
             return true;
         } catch (IOException e) {
             if (BrokerConnection.isNotFound(e)) {
@@ -81,7 +81,7 @@ final class HintConsumer {
 
     private String consume(Channel open, String service, Consumer<String> onHint) throws IOException {
         return open.basicConsume(
-                Names.activate(service),
+                Names.activationQueue(service),
                 false,
                 (tag, delivery) -> {
                     deliveryTags.put(service, delivery.getEnvelope().getDeliveryTag());

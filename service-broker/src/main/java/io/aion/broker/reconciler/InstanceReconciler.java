@@ -179,7 +179,7 @@ public final class InstanceReconciler implements AutoCloseable {
      * in the explanation of a state is measured until now.
      */
     public List<InstanceView> instances() {
-        UnaryOperator<Instant> toWall = clock.dates();
+        UnaryOperator<Instant> toWall = clock.toWallTimeConverter();
         Instant now = toWall.apply(clock.now());
         return facts.stream()
                 .map(each -> InstanceView.of(each.status().toWallClock(toWall), now))
@@ -188,7 +188,7 @@ public final class InstanceReconciler implements AutoCloseable {
 
     /** Returns the same instances as {@link #instances}, with the facts that explain their state. */
     public List<InstanceFacts> facts() {
-        UnaryOperator<Instant> toWall = clock.dates();
+        UnaryOperator<Instant> toWall = clock.toWallTimeConverter();
         return facts.stream().map(each -> each.toWallClock(toWall)).toList();
     }
 

@@ -8,7 +8,7 @@ import io.aion.broker.instances.HeadInspection;
 import io.aion.broker.instances.HeadInspection.Head;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.message.DeadHeaders;
-import io.aion.messaging.message.DeadHeaders.Dead;
+import io.aion.messaging.message.DeadHeaders.FailureInfo;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.ReadingBatch;
 import io.aion.programs.ContentHash;
@@ -81,7 +81,7 @@ final class QueueHeadInspector {
         String consumer = fetch(0);
         Delivery delivery = first.poll(DELIVERY_MILLIS, TimeUnit.MILLISECONDS);
         if (delivery == null) {
-            OptionalInt left = QueueDepths.left(channel, request.queue());
+            OptionalInt left = QueueDepths.readWhileConsuming(channel, request.queue());
             if (left.isEmpty()) {
                 return new HeadInspection.Unanswered(request.runId(), request.queue() + " does not answer");
             }
@@ -96,7 +96,7 @@ final class QueueHeadInspector {
         Head head = head(delivery);
         // Never park a batch (a message with several kanban), because only its reader can tell which of them causes the
         // crashes. An unknown delivery count (-1) does not prevent parking.
-        boolean park = !ReadingBatch.is(delivery.getProperties())
+        boolean park = !ReadingBatch.isBatch(delivery.getProperties())
                 && request.parkIf().filter(head.id()::equals).isPresent()
                 && (head.deliveries() < 0 || head.deliveries() > request.moreThan());
         if (!park) {
@@ -130,15 +130,15 @@ final class QueueHeadInspector {
     }
 
     private boolean mayHaveMoreRequeued() throws IOException, InterruptedException {
-        return QueueDepths.left(channel, request.queue()).orElse(0) > 0
+        return QueueDepths.readWhileConsuming(channel, request.queue()).orElse(0) > 0
                 && Boolean.TRUE.equals(stepEnds.poll(DELIVERY_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /** Publishes the kanban to {@code dead} and acknowledges it after the confirm. */
     private void deadLetter(Delivery delivery) throws IOException, InterruptedException, TimeoutException {
-        AMQP.BasicProperties properties = DeadHeaders.of(
+        AMQP.BasicProperties properties = DeadHeaders.toDeadLetterProperties(
                 delivery.getProperties(),
-                new Dead(
+                new FailureInfo(
                         request.reason(),
                         request.queue(),
                         request.key().service(),
@@ -153,7 +153,7 @@ final class QueueHeadInspector {
             throw new IOException("exchange " + Names.DEAD + " has no queue; the kanban stays where it is");
         }
         channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
-        KanbanLogLine.about(LOG.atWarn(), properties)
+        KanbanLogLine.withIds(LOG.atWarn(), properties)
                 .log(
                         "kanban {} of flow {} from {} is given up: {}",
                         properties.getMessageId(),

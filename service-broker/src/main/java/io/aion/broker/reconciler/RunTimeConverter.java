@@ -46,7 +46,7 @@ final class RunTimeConverter {
     private Instant toMonotonic(Run run, Instant date, Map<ReportedTime, Instant> reported) {
         return reported.computeIfAbsent(new ReportedTime(run.runId(), date), key -> {
             Instant cached = converted.get(key);
-            return cached == null ? clock.moment(date) : cached;
+            return cached == null ? clock.toMonotonic(date) : cached;
         });
     }
 }

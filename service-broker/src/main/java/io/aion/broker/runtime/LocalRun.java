@@ -223,7 +223,7 @@ final class LocalRun {
     /** Stops the run in a new thread, and returns that thread, which ends when the run has ended. */
     Thread beginStop() {
         stopping = true;
-        return Thread.ofVirtual().name("stop " + record.id()).start(() -> Threads.untilInterrupted(this::stop));
+        return Thread.ofVirtual().name("stop " + record.id()).start(() -> Threads.runUntilInterrupted(this::stop));
     }
 
     private void stop() throws InterruptedException {

@@ -91,8 +91,8 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         }
         service.cycle().ifPresent(cycle -> all.put("AION_CYCLE_MICROS", Long.toString(cycle.micros())));
         InMemoryKeys inMemory = InstanceRoutes.of(file).inMemoryKeys(service);
-        if (inMemory.applies()) {
-            all.put(InMemoryKeys.VARIABLE, inMemory.write());
+        if (inMemory.usesMemory()) {
+            all.put(InMemoryKeys.VARIABLE, inMemory.toJson());
         }
         // AION's predecessor aion-core uses an empty value for false, but Spring Boot treats anything except "false" as
         // true.
@@ -101,11 +101,11 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         all.put("OTEL_SERVICE_NAME", service.name());
         all.merge(
                 "OTEL_RESOURCE_ATTRIBUTES",
-                "service.namespace=aion,service.instance.id=" + Names.instance(service.name(), number),
+                "service.namespace=aion,service.instance.id=" + Names.instanceName(service.name(), number),
                 (before, own) -> before + "," + own);
         all.put("AION_AMQP_URL", url);
         all.put(RABBITMQ_URL, url);
-        all.put("AION_EXCHANGE", Names.after(service.name()));
+        all.put("AION_EXCHANGE", Names.afterExchange(service.name()));
         if (!queue.isEmpty()) {
             all.put("AION_QUEUE", queue);
             all.put("QUEUE_ORIGIN", queue);
@@ -137,7 +137,7 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
             }
         }
         if (service.sendsBatches()) {
-            all.put("AION_BATCH_EXCHANGE", Names.BATCHES);
+            all.put("AION_BATCH_EXCHANGE", Names.BATCH_EXCHANGE);
         }
         // A connector reports 'online' and 'offline' only if services.yml has a route for that key. Without such a
         // route, the report would go to the 'default' targets.

@@ -120,7 +120,7 @@ public final class BatchPlan {
         List<TopologyAction> actions = new ArrayList<>();
         shortcuts.forEach((fanout, bindings) -> {
             Set<String> queues = new HashSet<>(Topology.boundQueues(bindings));
-            queues.remove(Names.LOG);
+            queues.remove(Names.LOG_STREAM);
             if (!observed.exchanges().containsKey(fanout) && queues.stream().allMatch(unpacks)) {
                 queues.removeAll(marked(observed));
                 queues.forEach(queue -> actions.add(declare(MARK + queue, Exchange.FANOUT)));
@@ -143,9 +143,9 @@ public final class BatchPlan {
      */
     public List<TopologyAction> maintain(Instant countedBefore, Instant closedAt) {
         List<TopologyAction> actions = new ArrayList<>();
-        if (!observed.exchanges().containsKey(Names.BATCHES)
+        if (!observed.exchanges().containsKey(Names.BATCH_EXCHANGE)
                 && file.microservices().values().stream().anyMatch(Microservice::sendsBatches)) {
-            actions.add(declare(Names.BATCHES, Exchange.DIRECT));
+            actions.add(declare(Names.BATCH_EXCHANGE, Exchange.DIRECT));
         }
         for (String name : marked(observed)) {
             ObservedQueue queue = observed.queues().get(name);
@@ -171,19 +171,19 @@ public final class BatchPlan {
 
     /**
      * Returns whether the sender's bindings are exactly the desired ones, and no route change is holding kanban back.
-     * The queue {@link Names#HELD} indicates such a change: it is declared one round before any binding changes.
+     * The queue {@link Names#HOLD_QUEUE} indicates such a change: it is declared one round before any binding changes.
      */
     private boolean isAtRest(String sender, Predicate<String> usable) {
-        List<String> exchanges = List.of(Names.after(sender), Names.route(sender), Names.routeDefault(sender));
+        List<String> exchanges = List.of(Names.afterExchange(sender), Names.routeExchange(sender), Names.defaultRouteExchange(sender));
         return exchanges.stream().allMatch(usable)
-                && !observed.queues().containsKey(Names.HELD)
+                && !observed.queues().containsKey(Names.HOLD_QUEUE)
                 && bindingsFrom(exchanges, observed.bindings()).equals(bindingsFrom(exchanges, desired.bindings()));
     }
 
     /** Adds the shortcut of one instance, but only if all its receivers are local and can take batches. */
     private void addShortcut(String sender, int number, Predicate<String> usable) {
         String fanout = FANOUT + Names.afterKey(sender, number);
-        Set<Binding> bindings = new HashSet<>(Set.of(Binding.queue(fanout, "", Names.LOG)));
+        Set<Binding> bindings = new HashSet<>(Set.of(Binding.queue(fanout, "", Names.LOG_STREAM)));
         for (Destination target : InstanceRoutes.of(file).targets(sender, Kanban.DEFAULT_KEY, number)) {
             if (!target.local() || !takesBatchesNow(target.queue()) || !usable.test(target.queue())) {
                 return;
@@ -207,7 +207,7 @@ public final class BatchPlan {
                 && observed.queues().get(queue) instanceof ObservedQueue there
                 && there.queue().equals(desired.queues().get(queue))
                 && observed.queues().keySet().stream()
-                        .noneMatch(other -> other.startsWith(queue + ".") || other.equals(Names.spill(queue)));
+                        .noneMatch(other -> other.startsWith(queue + ".") || other.equals(Names.spillQueue(queue)));
     }
 
     private boolean readerMatches(String queue, Predicate<Microservice> reader) {
@@ -223,7 +223,7 @@ public final class BatchPlan {
     }
 
     private static Binding gate(String fanout) {
-        return Binding.exchange(Names.BATCHES, fanout.substring(FANOUT.length()), fanout);
+        return Binding.exchange(Names.BATCH_EXCHANGE, fanout.substring(FANOUT.length()), fanout);
     }
 
     private static TopologyAction declare(String exchange, String type) {

@@ -204,7 +204,7 @@ final class BindingPlan {
 
     private static boolean isDefault(String exchange) {
         return Ownership.publisherOf(exchange)
-                .filter(service -> exchange.equals(Names.routeDefault(service)))
+                .filter(service -> exchange.equals(Names.defaultRouteExchange(service)))
                 .isPresent();
     }
 }

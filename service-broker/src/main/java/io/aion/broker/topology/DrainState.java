@@ -197,11 +197,11 @@ record DrainState(
                 .map(Unit::service)
                 .distinct()
                 .filter(service -> !sending.contains(service))
-                .filter(service -> !observed.bindings().contains(Binding.queue(Names.after(service), "#", Names.LOG)))
+                .filter(service -> !observed.bindings().contains(Binding.queue(Names.afterExchange(service), "#", Names.LOG_STREAM)))
                 .flatMap(service -> Stream.of(
-                        Binding.queue(Names.route(service), Names.NOTICES, Names.LOG),
-                        Binding.exchange(Names.after(service), "#", Names.route(service)),
-                        Binding.queue(Names.after(service), "#", Names.LOG)));
+                        Binding.queue(Names.routeExchange(service), Names.NOTICES_BINDING_KEY, Names.LOG_STREAM),
+                        Binding.exchange(Names.afterExchange(service), "#", Names.routeExchange(service)),
+                        Binding.queue(Names.afterExchange(service), "#", Names.LOG_STREAM)));
     }
 
     /**

@@ -39,7 +39,7 @@ public final class HoldPlan {
     private static final String KANBAN = "*.*";
 
     private static final String EVERYTHING = "#";
-    private static final Queue QUEUE = new Queue(Names.HELD, QueueKind.SHARED);
+    private static final Queue QUEUE = new Queue(Names.HOLD_QUEUE, QueueKind.SHARED);
 
     private final ObservedTopology observed;
 
@@ -73,7 +73,7 @@ public final class HoldPlan {
 
     /** Returns whether the queue of held kanban exists. */
     public boolean hasQueue() {
-        return observed.queues().containsKey(Names.HELD);
+        return observed.queues().containsKey(Names.HOLD_QUEUE);
     }
 
     /** Returns whether kanban of sources other than the given ones may be held. */
@@ -94,7 +94,7 @@ public final class HoldPlan {
      *     newly declared queue} can lose messages if RabbitMQ crashes
      */
     public List<TopologyAction> hold(Set<String> sources, Instant createdBefore) {
-        if (!(observed.queues().get(Names.HELD) instanceof ObservedQueue queue)) {
+        if (!(observed.queues().get(Names.HOLD_QUEUE) instanceof ObservedQueue queue)) {
             return List.of(new TopologyAction.DeclareQueue(QUEUE));
         }
         return sources.stream()
@@ -103,7 +103,7 @@ public final class HoldPlan {
                 .<TopologyAction>map(source -> new Switch(List.of(
                         List.of(
                                 new TopologyAction.DeclareExchange(
-                                        new Exchange(gate(source), Exchange.TOPIC, Names.route(source))),
+                                        new Exchange(gate(source), Exchange.TOPIC, Names.routeExchange(source))),
                                 new Bind(toGate(source))),
                         List.of(new Unbind(direct(source))),
                         List.of(new Bind(held(source))))))
@@ -158,7 +158,7 @@ public final class HoldPlan {
     /** Returns the microservices of this device that have a spill (a disk buffer). */
     public Stream<String> spilled() {
         return observed.queues().keySet().stream()
-                .flatMap(name -> Names.spilled(name).flatMap(Ownership::unitOf).stream())
+                .flatMap(name -> Names.queueOfSpill(name).flatMap(Ownership::unitOf).stream())
                 .map(Ownership.Unit::service);
     }
 
@@ -169,7 +169,7 @@ public final class HoldPlan {
     public Set<String> mayResend(Predicate<String> isFull) {
         Stream<String> refused = observed.bindings().stream()
                 .filter(binding -> binding.toQueue()
-                        && !binding.destination().equals(Names.LOG)
+                        && !binding.destination().equals(Names.LOG_STREAM)
                         && isFull.test(binding.destination()))
                 .flatMap(binding -> Ownership.publisherOf(binding.source()).stream());
         return Stream.concat(refused, gated.stream().filter(_ -> hasQueue())).collect(Collectors.toSet());
@@ -184,14 +184,14 @@ public final class HoldPlan {
     }
 
     private static Binding direct(String source) {
-        return Binding.exchange(Names.after(source), EVERYTHING, Names.route(source));
+        return Binding.exchange(Names.afterExchange(source), EVERYTHING, Names.routeExchange(source));
     }
 
     private static Binding toGate(String source) {
-        return Binding.exchange(Names.after(source), EVERYTHING, gate(source));
+        return Binding.exchange(Names.afterExchange(source), EVERYTHING, gate(source));
     }
 
     private static Binding held(String source) {
-        return Binding.queue(gate(source), KANBAN, Names.HELD);
+        return Binding.queue(gate(source), KANBAN, Names.HOLD_QUEUE);
     }
 }

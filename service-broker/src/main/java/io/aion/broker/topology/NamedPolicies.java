@@ -1,7 +1,7 @@
 package io.aion.broker.topology;
 
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public final class NamedPolicies {
         Map<String, Object> definition =
                 new HashMap<>(named(pattern, limits, limit).definition());
         definition.put("message-ttl", 0L);
-        definition.put("dead-letter-exchange", Traced.EXCHANGE);
+        definition.put("dead-letter-exchange", TracedRoute.EXCHANGE);
         return new Policy(BRIDGES, pattern, definition);
     }
 

@@ -56,7 +56,7 @@ public final class Ownership {
     public static boolean owns(Queue queue) {
         String name = queue.name();
         return switch (queue.kind()) {
-            case LOG -> name.equals(Names.LOG);
+            case LOG -> name.equals(Names.LOG_STREAM);
             case HINT -> HINT_QUEUE.matcher(name).matches();
             case ORDERED, SHARED ->
                 name.equals(Names.DEAD)
@@ -80,7 +80,7 @@ public final class Ownership {
             case Exchange.TOPIC ->
                 publisherOf(exchange.name())
                         .filter(service -> List.of(
-                                        Names.after(service), Names.route(service), Names.routeDefault(service))
+                                        Names.afterExchange(service), Names.routeExchange(service), Names.defaultRouteExchange(service))
                                 .contains(exchange.name()))
                         .isPresent();
             case Exchange.DIRECT -> DIRECT.matcher(exchange.name()).matches();
@@ -100,7 +100,7 @@ public final class Ownership {
 
     /** Returns whether the queue name is reserved for AION in its own virtual host. */
     public static boolean isReserved(String queue) {
-        return List.of(Names.LOG, Names.DEAD, Names.UNROUTED, Names.HELD).contains(queue)
+        return List.of(Names.LOG_STREAM, Names.DEAD, Names.UNROUTED, Names.HOLD_QUEUE).contains(queue)
                 || List.of(UNIT_QUEUE, SECOND_QUEUE, DEVICE_QUEUE, NAMED_DEVICE_QUEUE, HINT_QUEUE).stream()
                         .anyMatch(pattern -> pattern.matcher(queue).matches());
     }
@@ -158,7 +158,7 @@ public final class Ownership {
      * a service publishes form one path, and each direct exchange is a path of its own.
      */
     static String pathOf(String exchange) {
-        return publisherOf(exchange).map(Names::after).orElse(exchange);
+        return publisherOf(exchange).map(Names::afterExchange).orElse(exchange);
     }
 
     /** Returns the service that publishes through this exchange. */
@@ -182,7 +182,7 @@ public final class Ownership {
             return Optional.of("*." + number + ".#");
         }
         String[] words = key.split("\\.", 3);
-        if (words.length < 2 || !words[1].equals("*") || key.equals(Names.NOTICES)) {
+        if (words.length < 2 || !words[1].equals("*") || key.equals(Names.NOTICES_BINDING_KEY)) {
             return Optional.empty();
         }
         words[1] = Integer.toString(number);

@@ -55,7 +55,7 @@ final class Policies {
         add(
                 policies,
                 "log",
-                "^" + Policy.literal(Names.LOG) + "$",
+                "^" + Policy.literal(Names.LOG_STREAM) + "$",
                 Map.of(
                         "max-length-bytes", limits.logBytes(),
                         "max-age", limits.logAge().toSeconds() + "s",
@@ -113,7 +113,7 @@ final class Policies {
         String queue = Names.toQueue(service, number);
         Map<String, Object> definition = new HashMap<>(inputQueue(limits));
         definition.put("message-ttl", 0L);
-        definition.put("dead-letter-exchange", Names.after(service));
+        definition.put("dead-letter-exchange", Names.afterExchange(service));
         definition.put("dead-letter-routing-key", Names.afterKey(Kanban.DEFAULT_KEY, number));
         add(policies, queue, "^" + Policy.literal(queue) + "$", definition);
     }

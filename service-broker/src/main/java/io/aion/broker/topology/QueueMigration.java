@@ -5,7 +5,7 @@ import io.aion.broker.topology.Ownership.Unit;
 import io.aion.broker.topology.Topology.Successor;
 import io.aion.broker.topology.TopologyAction.Move;
 import io.aion.topology.Names;
-import io.aion.topology.Numbers;
+import io.aion.topology.InstanceNumbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -77,7 +77,7 @@ record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves)
             Successor successor = desired.renamed().get(unit.service());
             String target = successor == null
                     ? Names.beforeQueue(unit.service(), unit.number())
-                    : Names.beforeQueue(successor.service(), Numbers.same(unit.number(), successor.scale()));
+                    : Names.beforeQueue(successor.service(), InstanceNumbers.sameOrWrapped(unit.number(), successor.scale()));
             return Optional.of(target).filter(desired.queues()::containsKey);
         });
     }

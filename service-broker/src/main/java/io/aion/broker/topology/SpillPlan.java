@@ -52,12 +52,12 @@ public final class SpillPlan {
     public record Spill(String queue, String target) {
         /** Returns the queue that receives new kanban. */
         public String intake() {
-            return Names.intake(queue);
+            return Names.intakeQueue(queue);
         }
 
         /** Returns the queue that holds the older kanban in packs (compressed batches). */
         public String packs() {
-            return Names.spill(queue);
+            return Names.spillQueue(queue);
         }
     }
 
@@ -72,7 +72,7 @@ public final class SpillPlan {
         this.observed = observed;
         this.createdBefore = createdBefore;
         spills = observed.queues().keySet().stream()
-                .flatMap(name -> Names.spilled(name).stream())
+                .flatMap(name -> Names.queueOfSpill(name).stream())
                 .filter(Ownership::hasReader)
                 .sorted()
                 .map(queue -> new Spill(
@@ -144,9 +144,9 @@ public final class SpillPlan {
                 && observed.queues().get(queue) instanceof ObservedQueue existing
                 && existing.queue().equals(desired.queues().get(queue))
                 && isBound(queue)
-                && !exists(Names.intake(queue))
+                && !exists(Names.intakeQueue(queue))
                 && !awaitsMove(queue);
-        return eligible ? List.of(new DeclareQueue(new Queue(Names.spill(queue), QueueKind.SHARED))) : List.of();
+        return eligible ? List.of(new DeclareQueue(new Queue(Names.spillQueue(queue), QueueKind.SHARED))) : List.of();
     }
 
     /**

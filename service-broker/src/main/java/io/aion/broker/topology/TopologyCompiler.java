@@ -81,7 +81,7 @@ public final class TopologyCompiler {
 
     /** Adds the log and the queues for dead and unrouted kanban. */
     private void addCommon() {
-        queue(Names.LOG, QueueKind.LOG);
+        queue(Names.LOG_STREAM, QueueKind.LOG);
         for (String parked : new String[] {Names.DEAD, Names.UNROUTED}) {
             exchange(parked, Exchange.FANOUT, "");
             queue(parked, QueueKind.SHARED);
@@ -94,10 +94,10 @@ public final class TopologyCompiler {
         if (!service.hasQueue()) {
             return;
         }
-        String direct = Names.before(service.name());
+        String direct = Names.beforeExchange(service.name());
         exchange(direct, Exchange.DIRECT, Names.UNROUTED);
         if (InstanceRoutes.startedByKanban(service)) {
-            queue(Names.activate(service.name()), QueueKind.HINT);
+            queue(Names.activationQueue(service.name()), QueueKind.HINT);
         }
         for (int number = 1; number <= service.scale(); number++) {
             String queue = Names.beforeQueue(service.name(), number);
@@ -107,22 +107,22 @@ public final class TopologyCompiler {
             }
             bindings.add(Binding.queue(direct, Names.directKey(number), queue));
             if (needsHint(service, number)) {
-                bindings.add(Binding.queue(direct, Names.directKey(number), Names.activate(service.name())));
+                bindings.add(Binding.queue(direct, Names.directKey(number), Names.activationQueue(service.name())));
             }
         }
     }
 
     /** Adds the exchanges and bindings for the output of a microservice. */
     private void addOutputs(Microservice service) {
-        String after = Names.after(service.name());
+        String after = Names.afterExchange(service.name());
         exchange(after, Exchange.TOPIC, "");
         for (int number = 1; number <= service.scale(); number++) {
             // This queue forwards to the 'after' exchange, for programs that can only publish to a queue.
             queue(Names.toQueue(service.name(), number), QueueKind.SHARED);
         }
         if (!service.nextService().isEmpty()) {
-            exchange(Names.route(service.name()), Exchange.TOPIC, Names.routeDefault(service.name()));
-            exchange(Names.routeDefault(service.name()), Exchange.TOPIC, Names.UNROUTED);
+            exchange(Names.routeExchange(service.name()), Exchange.TOPIC, Names.defaultRouteExchange(service.name()));
+            exchange(Names.defaultRouteExchange(service.name()), Exchange.TOPIC, Names.UNROUTED);
             service.nextService().keySet().forEach(key -> addEdges(service, key));
             // Some outputs of built-in rules are delivered only if nextService lists their key. Bind these keys even
             // without an entry, so that they never fall back to 'default'.
@@ -134,25 +134,25 @@ public final class TopologyCompiler {
                 // still be working off its queue with the default entry of an earlier file.
                 for (int number = 1; number <= service.scale(); number++) {
                     bindings.add(Binding.queue(
-                            Names.route(service.name()), Names.afterKey(Kanban.DEFAULT_KEY, number), Names.LOG));
+                            Names.routeExchange(service.name()), Names.afterKey(Kanban.DEFAULT_KEY, number), Names.LOG_STREAM));
                 }
             }
             // Keeps receipts and progress reports off the default route. The log stores each only once.
-            bindings.add(Binding.queue(Names.route(service.name()), Names.NOTICES, Names.LOG));
-            bindings.add(Binding.exchange(after, EVERYTHING, Names.route(service.name())));
+            bindings.add(Binding.queue(Names.routeExchange(service.name()), Names.NOTICES_BINDING_KEY, Names.LOG_STREAM));
+            bindings.add(Binding.exchange(after, EVERYTHING, Names.routeExchange(service.name())));
         }
-        bindings.add(Binding.queue(after, EVERYTHING, Names.LOG));
+        bindings.add(Binding.queue(after, EVERYTHING, Names.LOG_STREAM));
     }
 
     private void addEdges(Microservice service, String key) {
         boolean isDefault = key.equals(Kanban.DEFAULT_KEY);
-        String source = isDefault ? Names.routeDefault(service.name()) : Names.route(service.name());
+        String source = isDefault ? Names.defaultRouteExchange(service.name()) : Names.routeExchange(service.name());
         for (int number = 1; number <= service.scale(); number++) {
             String pattern = isDefault ? ANY_KEY + "." + number : Names.afterKey(key, number);
             if (routes.endsFlow(service.name(), key)) {
                 // The key has an empty list of targets. Without a binding, its kanban would go to the alternate
                 // exchange.
-                bindings.add(Binding.queue(source, pattern, Names.LOG));
+                bindings.add(Binding.queue(source, pattern, Names.LOG_STREAM));
             }
             for (Destination target : routes.entry(service, key, number)) {
                 if (!target.local()) {
@@ -163,7 +163,7 @@ public final class TopologyCompiler {
                 bindings.add(Binding.queue(source, pattern, target.queue()));
                 Microservice receiver = file.microservices().get(target.service());
                 if (target.local() && receiver != null && needsHint(receiver, target.number())) {
-                    bindings.add(Binding.queue(source, pattern, Names.activate(target.service())));
+                    bindings.add(Binding.queue(source, pattern, Names.activationQueue(target.service())));
                 }
             }
         }
@@ -176,7 +176,7 @@ public final class TopologyCompiler {
     private void addDeviceRoute(Microservice service, String device) {
         String queue = Names.deviceQueue(device);
         queue(queue, QueueKind.SHARED);
-        bindings.add(Binding.queue(Names.route(service.name()), Names.anyAfterKey(device), queue));
+        bindings.add(Binding.queue(Names.routeExchange(service.name()), Names.deviceBindingKey(device), queue));
     }
 
     /** Returns whether a kanban could start the instance or another copy of it. */

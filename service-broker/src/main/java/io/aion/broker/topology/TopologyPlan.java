@@ -157,14 +157,14 @@ public final class TopologyPlan {
      * does not work. Such a stream never gets a message count.
      */
     private void checkLog(Instant now) {
-        ObservedQueue existing = observed.queues().get(Names.LOG);
+        ObservedQueue existing = observed.queues().get(Names.LOG_STREAM);
         if (existing != null
                 && existing.queue().kind() == QueueKind.LOG
                 && existing.messages() < 0
                 && existing.seenSince().plus(COUNT_TIMEOUT).isBefore(now)) {
-            refused.add("RabbitMQ has not counted what is in " + Names.LOG + " for " + COUNT_TIMEOUT.toSeconds()
+            refused.add("RabbitMQ has not counted what is in " + Names.LOG_STREAM + " for " + COUNT_TIMEOUT.toSeconds()
                     + " s. If senders get the error \"Stream not found\", the stream exists by name only: delete "
-                    + Names.LOG + " in RabbitMQ's management, and AION creates it again (docs/internals/topology.md)");
+                    + Names.LOG_STREAM + " in RabbitMQ's management, and AION creates it again (docs/internals/topology.md)");
         }
     }
 

@@ -38,7 +38,7 @@ class ParkedErasureTest {
         channel.basicPublish(
                 "",
                 Names.DEAD,
-                TrailHeaders.write(trail, KanbanCodec.JSON),
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                 KanbanCodec.toJson(Kanban.of(Map.of("person", person))));
     }
 

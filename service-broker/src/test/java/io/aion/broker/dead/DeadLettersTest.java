@@ -11,7 +11,7 @@ import com.rabbitmq.client.GetResponse;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.messaging.BrokerAddress;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.testing.OnRabbitMq;
@@ -171,7 +171,7 @@ class DeadLettersTest {
 
     @Test
     void theLogIsToldWhatAPersonDidButNotOfAnErasure() throws Exception {
-        channel.queueDeclare(Names.LOG, true, false, false, QUORUM);
+        channel.queueDeclare(Names.LOG_STREAM, true, false, false, QUORUM);
         for (String id : new String[] {"erased", "again", "gone"}) {
             park(id, WORK);
         }
@@ -179,14 +179,14 @@ class DeadLettersTest {
         letters.resend("again");
         letters.drop("gone");
 
-        for (String[] done : new String[][] {{"again", ByHand.SENT_AGAIN}, {"gone", ByHand.DROPPED}}) {
-            GetResponse record = await().until(() -> channel.basicGet(Names.LOG, true), Objects::nonNull);
+        for (String[] done : new String[][] {{"again", ManualAction.SENT_AGAIN}, {"gone", ManualAction.DROPPED}}) {
+            GetResponse record = await().until(() -> channel.basicGet(Names.LOG_STREAM, true), Objects::nonNull);
             Kanban body = KanbanCodec.fromJson(record.getBody());
             assertThat(record.getProps().getCorrelationId()).isEqualTo("flow of " + done[0]);
             assertThat(TrailHeaders.read(record.getProps(), Clock.systemUTC()).parents())
                     .containsExactly(done[0]);
-            assertThat(ByHand.read(body.connectionKey(), body.metadata()))
-                    .isEqualTo(new ByHand(done[1], new Names.Instance("watch", 1)));
+            assertThat(ManualAction.read(body.connectionKey(), body.metadata()))
+                    .isEqualTo(new ManualAction(done[1], new Names.Instance("watch", 1)));
         }
     }
 
@@ -197,7 +197,7 @@ class DeadLettersTest {
         await().until(() -> !letters.list("unrouted").isEmpty());
         assertThat(letters.list("unrouted").getFirst().reason())
                 .isEqualTo("nextDeviceName 'edge.2' is not another device in services.yml: " + key + " of after.watch");
-        channel.queueBind(WORK, "after.watch", Names.anyAfterKey("edge.2"));
+        channel.queueBind(WORK, "after.watch", Names.deviceBindingKey("edge.2"));
         assertThat(letters.resend("far")).contains("after.watch " + key);
         assertThat(await().until(() -> channel.basicGet(WORK, true), Objects::nonNull)
                         .getEnvelope()
@@ -375,7 +375,7 @@ class DeadLettersTest {
         return new AMQP.BasicProperties.Builder()
                 .messageId(id)
                 .correlationId("flow of " + id)
-                .contentType(KanbanCodec.JSON)
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .deliveryMode(2)
                 .headers(headers)
                 .build();

@@ -81,7 +81,7 @@ class DrainTest {
                         new Drain.Drained("before.gone.002", "dead", 1, ""));
         List<GetResponse> dead = taken("dead", 3);
         assertThat(dead).extracting(DrainTest::text).containsExactly("one", "two", "three");
-        DeadHeaders.Dead why = DeadHeaders.read(dead.get(2).getProps().getHeaders());
+        DeadHeaders.FailureInfo why = DeadHeaders.read(dead.get(2).getProps().getHeaders());
         assertThat(why.reason()).isEqualTo("drained: gone is no longer in the file");
         assertThat(why.queue()).isEqualTo("before.gone.002");
         assertThat(why.service()).isEqualTo("gone");

@@ -16,7 +16,7 @@ import io.aion.kanban.Trail;
 import io.aion.log.EmptiedNotice;
 import io.aion.log.LogEntry;
 import io.aion.messaging.BrokerAddress;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.testing.OnRabbitMq;
@@ -118,11 +118,11 @@ class QueueEmptierTest {
         List<Delivery> log = new CopyOnWriteArrayList<>();
         channel.basicQos(200);
         channel.basicConsume(
-                Names.LOG, false, Map.of("x-stream-offset", "first"), (tag, entry) -> log.add(entry), tag -> {});
+                Names.LOG_STREAM, false, Map.of("x-stream-offset", "first"), (tag, entry) -> log.add(entry), tag -> {});
         await().until(() -> log.size() == 103);
         Kanban first = KanbanCodec.fromJson(log.getFirst().getBody());
-        assertThat(ByHand.read(first.connectionKey(), first.metadata()))
-                .isEqualTo(new ByHand(ByHand.DROPPED, new Names.Instance("slow", 1)));
+        assertThat(ManualAction.read(first.connectionKey(), first.metadata()))
+                .isEqualTo(new ManualAction(ManualAction.DROPPED, new Names.Instance("slow", 1)));
         Delivery last = log.getLast();
         LogEntry notice =
                 new LogEntry(0, 0, last.getProperties(), "", last.getEnvelope().getRoutingKey(), last.getBody());
@@ -157,7 +157,7 @@ class QueueEmptierTest {
         for (String id : ids) {
             Trail trail = Trail.first(id, "camera", 1, Micros.now(CLOCK));
             channel.basicPublish(
-                    "before.slow", "" + number, TrailHeaders.write(trail, KanbanCodec.JSON), new byte[] {'{', '}'});
+                    "before.slow", "" + number, TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), new byte[] {'{', '}'});
         }
         channel.waitForConfirmsOrDie(60_000);
     }

@@ -205,7 +205,7 @@ class UnhealthyPlanTest extends PlannedInstance {
         assertThat(cause("history").code()).isEqualTo(CauseCode.RULE_CANT_JUDGE);
         assertThat(cause("history").what()).doesNotContain("history");
 
-        String full = StuckQueue.CANT_JUDGE + StuckQueue.NEXT_FULL;
+        String full = StuckQueue.CANNOT_JUDGE_PREFIX + StuckQueue.NEXT_QUEUE_FULL;
         stuck.put(KEY, new InstanceStall(now.minusSeconds(20), Duration.ofSeconds(10), 3, 1, "", "", full));
         plan();
         assertThat(cause("history").what()).endsWith("it waits, because the queue of history is full");

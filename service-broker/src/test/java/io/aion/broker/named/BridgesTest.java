@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.broker.topology.Files;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +43,7 @@ class BridgesTest {
         assertThat(bridges("a", 2).names())
                 .isEqualTo(Map.of("QUEUE_TO", "to.a.002.my%2Equeue", "QUEUE_TO_LOG", "to.a.002.log-2"));
         assertThat(bridges("a", 2).bridges())
-                .containsEntry(new QueueId("v", "to.a.002.log-2"), new Traced("a", 2, "log-2", "v"))
+                .containsEntry(new QueueId("v", "to.a.002.log-2"), new TracedRoute("a", 2, "log-2", "v"))
                 .hasSize(2);
         assertThat(bridges("own", 1).names())
                 .as("AION's own names are left")

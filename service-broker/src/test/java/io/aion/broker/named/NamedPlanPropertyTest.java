@@ -9,7 +9,7 @@ import io.aion.broker.topology.Ownership;
 import io.aion.broker.topology.Policy;
 import io.aion.testing.Seeds;
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -135,13 +135,13 @@ class NamedPlanPropertyTest {
     /** Whoever is given a bridge because it stands loses nothing. */
     private static void assertPassesOn(NamedWorld world, NamedPlan plan) {
         for (QueueId id : plan.standing()) {
-            Traced traced = Traced.read(id.name()).orElseThrow();
+            TracedRoute traced = TracedRoute.parse(id.name()).orElseThrow();
             NamedWorld.Vhost host = world.host(id.virtualHost());
             assertThat(host.inForce(id.name())).isEqualTo(NamedPolicies.BRIDGES);
             assertThat(host.tracedExchange).isEqualTo("topic");
             assertThat(host.queues).containsKeys(id.name(), traced.target());
-            assertThat(host.traced).contains(new QueueBinding(traced.target(), Traced.to(traced.target())));
-            String log = id.virtualHost().equals("aion") ? Names.LOG : NamedWorld.COPIES;
+            assertThat(host.traced).contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())));
+            String log = id.virtualHost().equals("aion") ? Names.LOG_STREAM : NamedWorld.COPIES;
             assertThat(host.traced).anyMatch(tie -> tie.queue().equals(log));
             if (!id.virtualHost().equals("aion")) {
                 assertThat(host.inForce(log)).as("never holds up a bridge").isEqualTo(NamedPolicies.copies(log));
@@ -152,7 +152,7 @@ class NamedPlanPropertyTest {
     /** Every bridge stands in the end, but those that are refused, or wait for the log. */
     private static void assertStanding(NamedWorld world, NamedTopology desired, NamedPlan last) {
         boolean log =
-                world.hosts.containsKey("aion") && world.host("aion").queues.containsKey(Names.LOG);
+                world.hosts.containsKey("aion") && world.host("aion").queues.containsKey(Names.LOG_STREAM);
         for (QueueId id : desired.bridges().keySet()) {
             boolean waits = id.virtualHost().equals("aion") && !log;
             assertThat(last.standing().contains(id) || last.refused().containsKey(id) || waits)
@@ -174,7 +174,7 @@ class NamedPlanPropertyTest {
                     .filter(id -> id.virtualHost().equals(name)
                             && !id.name().equals("dead")
                             && !id.name().equals(NamedWorld.COPIES)
-                            && Traced.read(id.name()).isEmpty())
+                            && TracedRoute.parse(id.name()).isEmpty())
                     .forEach(id -> assertThat(covered).contains(id.name()));
             assertThat(covered).noneMatch(queue -> somebodys.contains(new QueueId(name, queue)));
         });

@@ -8,7 +8,7 @@ import io.aion.broker.named.ObservedNamedTopology.QueueInfo;
 import io.aion.broker.topology.NamedPolicies;
 import io.aion.broker.topology.Policy;
 import io.aion.topology.Names;
-import io.aion.topology.Traced;
+import io.aion.topology.TracedRoute;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ final class NamedWorld {
     static final String SELF = "admin";
     static final String WORKER = "worker";
 
-    static final String COPIES = Traced.copies("aion");
+    static final String COPIES = TracedRoute.logCopyQueue("aion");
 
     private static final Set<String> AIONS =
             Set.of(Policy.NAMED, NamedPolicies.PARKED, NamedPolicies.BRIDGES, NamedPolicies.copies(COPIES));
@@ -81,7 +81,7 @@ final class NamedWorld {
             if (random.nextInt(3) != 0) {
                 world.hosts.put(name, host(random));
                 if (name.equals("aion") && random.nextInt(4) != 0) {
-                    world.host(name).queues.put(Names.LOG, false);
+                    world.host(name).queues.put(Names.LOG_STREAM, false);
                 }
                 world.users.keySet().stream()
                         .filter(user -> random.nextInt(3) == 0)
@@ -232,17 +232,17 @@ final class NamedWorld {
         if (queue.equals(COPIES)) {
             return NamedPolicies.copies(COPIES);
         }
-        return Traced.read(queue).isPresent() ? NamedPolicies.BRIDGES : Policy.NAMED;
+        return TracedRoute.parse(queue).isPresent() ? NamedPolicies.BRIDGES : Policy.NAMED;
     }
 
     /** A bridge comes last: what is sent to it has a way at once. */
     private void assertPassesOn(QueueId id) {
-        Traced.read(id.name()).ifPresent(traced -> {
+        TracedRoute.parse(id.name()).ifPresent(traced -> {
             Vhost host = host(id.virtualHost());
             assertThat(host.tracedExchange).isEqualTo("topic");
             assertThat(host.traced)
                     .as("%s", id)
-                    .contains(new QueueBinding(traced.target(), Traced.to(traced.target())));
+                    .contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())));
             assertThat(host.queues).containsKey(traced.target());
         });
     }

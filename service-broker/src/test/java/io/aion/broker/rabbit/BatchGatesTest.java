@@ -210,7 +210,7 @@ microservices:
             channel.confirmSelect();
             byte[] body = ReadingBatches.body(
                     from, from + 64, Integer::toString, _ -> "{\"text\":\"" + "x".repeat(3_000) + "\"}");
-            channel.basicPublish(Names.BATCHES, "sensor.1", true, ReadingBatches.PROPERTIES, body);
+            channel.basicPublish(Names.BATCH_EXCHANGE, "sensor.1", true, ReadingBatches.PROPERTIES, body);
             channel.waitForConfirmsOrDie(60_000);
             return routed.get();
         }
@@ -220,6 +220,6 @@ microservices:
         return host.api()
                 .get("/bindings/" + host.name())
                 .findValuesAsString("source")
-                .contains(Names.BATCHES);
+                .contains(Names.BATCH_EXCHANGE);
     }
 }

@@ -26,7 +26,7 @@ final class LogEntries implements AutoCloseable {
         Channel channel = Objects.requireNonNull(connection.createChannel());
         channel.basicQos(1_000);
         channel.basicConsume(
-                Names.LOG, false, Map.of("x-stream-offset", "first"), (tag, each) -> came.add(each), tag -> {});
+                Names.LOG_STREAM, false, Map.of("x-stream-offset", "first"), (tag, each) -> came.add(each), tag -> {});
     }
 
     static LogEntries of(TestVirtualHost host) throws Exception {

@@ -85,7 +85,7 @@ class MovedEdgeTest extends OwnedTopology {
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(arrived.stream().sorted().toList())
                         .isEqualTo(IntStream.range(0, sent).boxed().toList()));
-        assertThat(names("queues")).doesNotContain(Names.HELD);
+        assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
         assertThat(names("exchanges")).noneMatch(name -> name.startsWith(Names.HOLD_PREFIX));
     }
 
@@ -138,14 +138,14 @@ class MovedEdgeTest extends OwnedTopology {
             channel.basicQos(1);
             channel.basicConsume(Names.beforeQueue("b", 1), false, (_, _) -> {}, _ -> {});
             for (int i = 0; i < 70; i++) {
-                publish(Names.after("a"), "default.1", "x".repeat((int) (Files.LIMITS.queueBytes() / 100)));
+                publish(Names.afterExchange("a"), "default.1", "x".repeat((int) (Files.LIMITS.queueBytes() / 100)));
             }
             await().atMost(SOON)
                     .until(() -> file.compare(longer).faults().toString().contains("a queue after a"));
 
             file.apply(DIRECT);
             await().atMost(SOON).until(() -> owner.status().pending().toString().contains("waits for room"));
-            assertThat(names("queues")).doesNotContain(Names.HELD);
+            assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
             file.apply(longer);
             assertThat(file.current().microservices()).doesNotContainKey("step");
         }
@@ -174,7 +174,7 @@ class MovedEdgeTest extends OwnedTopology {
             owner.bypassed().setStuck(List.of(new StuckQueue("b", 1, 10_000, 10_000, 50, 0, "", "", "no database")));
 
             sendUntil(() -> emptier.state("b").filter(its -> !its.running()).isPresent());
-            assertThat(names("queues")).doesNotContain(Names.HELD);
+            assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
             assertThat(file.compare(CHAIN).faults().toString()).contains("around b", "moves to the dead-letter queue");
         }
         startReceivers();
@@ -203,7 +203,7 @@ class MovedEdgeTest extends OwnedTopology {
         own.basicConsume(
                 Names.beforeQueue("b", 1),
                 true,
-                (_, one) -> own.basicPublish(Names.after("b"), "default.1", null, one.getBody()),
+                (_, one) -> own.basicPublish(Names.afterExchange("b"), "default.1", null, one.getBody()),
                 _ -> {});
         own.basicConsume(
                 Names.beforeQueue("c", 1),
@@ -217,7 +217,7 @@ class MovedEdgeTest extends OwnedTopology {
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> {
-                    publish(Names.after("a"), "default.1", Integer.toString(sent++));
+                    publish(Names.afterExchange("a"), "default.1", Integer.toString(sent++));
                     return done.call();
                 });
     }

@@ -9,7 +9,7 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -96,7 +96,7 @@ class ReadQueueChangesTypeTest {
 
     private static void send(KanbanSender sender, int from, int to) throws Exception {
         for (int i = from; i < to; i++) {
-            sender.send(Target.after("a", "default", 1), Kanban.of(Map.of("i", i)), Trail.first("k" + i, "a", 1, 0))
+            sender.send(PublishTarget.onAfterExchange("a", "default", 1), Kanban.of(Map.of("i", i)), Trail.first("k" + i, "a", 1, 0))
                     .get(60, TimeUnit.SECONDS);
         }
     }
@@ -104,10 +104,10 @@ class ReadQueueChangesTypeTest {
     /** Handles what comes until so many have come in all; what is settled already stays so. */
     private void handle(int count) {
         await().until(() -> {
-            List.copyOf(got).stream().limit(count).forEach(Delivery::handled);
+            List.copyOf(got).stream().limit(count).forEach(Delivery::acknowledge);
             return got.size() >= count;
         });
-        List.copyOf(got).stream().limit(count).forEach(Delivery::handled);
+        List.copyOf(got).stream().limit(count).forEach(Delivery::acknowledge);
     }
 
     /** Queues of the type from before the change. */

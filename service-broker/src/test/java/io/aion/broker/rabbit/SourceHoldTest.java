@@ -55,7 +55,7 @@ class SourceHoldTest {
 
     @Test
     void aFileWaitsForASpillWithoutALimit() throws Exception {
-        HoldPlan plan = queue(Names.spill(Names.beforeQueue("program", 1)), 100);
+        HoldPlan plan = queue(Names.spillQueue(Names.beforeQueue("program", 1)), 100);
         MovedEdges moved = new MovedEdges(Set.of(), Set.of(), Set.of(), new BypassedBacklogs(notices).backlogs(plan));
 
         while (minute.incrementAndGet() < 60) {
@@ -104,7 +104,7 @@ class SourceHoldTest {
         return new HoldPlan(new ObservedTopology(
                 Map.of(),
                 Map.of(queue.name(), seen),
-                Set.of(new Binding(Names.HOLD_PREFIX + "source", Names.HELD, true, "*.*")),
+                Set.of(new Binding(Names.HOLD_PREFIX + "source", Names.HOLD_QUEUE, true, "*.*")),
                 Map.of()));
     }
 }

@@ -8,7 +8,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -221,7 +221,7 @@ final class SpillScene implements AutoCloseable {
                 if (number < until.getAsInt()) {
                     new Random(number).nextBytes(body);
                     last = sender.forward(
-                            new Target("after.sensor", number % 2 == 0 ? "default.1" : "odd.1"),
+                            new PublishTarget("after.sensor", number % 2 == 0 ? "default.1" : "odd.1"),
                             new AMQP.BasicProperties.Builder()
                                     .messageId(Integer.toString(number))
                                     .deliveryMode(2)

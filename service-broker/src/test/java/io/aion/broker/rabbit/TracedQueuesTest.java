@@ -290,7 +290,7 @@ class TracedQueuesTest {
     }
 
     private void awaitReadersOfCopies(Channel channel, int count) {
-        await().until(() -> QueueDepths.ask(channel, "traced." + own.name())
+        await().until(() -> QueueDepths.readBeforeConsuming(channel, "traced." + own.name())
                 .filter(depth -> depth.consumers() == count)
                 .isPresent());
     }

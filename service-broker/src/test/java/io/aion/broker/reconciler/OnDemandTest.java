@@ -142,7 +142,7 @@ class OnDemandTest {
             Files.createFile(world.folder().resolve("work"));
             assertThat(dead.getProps().getMessageId()).isEqualTo("bad");
             assertThat(dead.getBody()).isEqualTo("{}".getBytes(StandardCharsets.UTF_8));
-            DeadHeaders.Dead why = DeadHeaders.read(dead.getProps().getHeaders());
+            DeadHeaders.FailureInfo why = DeadHeaders.read(dead.getProps().getHeaders());
             assertThat(why.reason())
                     .isEqualTo("5 runs of alert-001 ended without acknowledging it; the last one exited 3;"
                             + " last lines: no camera");

@@ -57,8 +57,8 @@ class AsyncApiTest {
         }
         assertThat(named)
                 .containsExactlyInAnyOrder(
-                        Names.after("watch"),
-                        Names.before("watch"),
+                        Names.afterExchange("watch"),
+                        Names.beforeExchange("watch"),
                         Names.beforeQueue("watch", 1),
                         Names.toQueue("watch", 1),
                         Names.DEAD);
@@ -83,12 +83,12 @@ class AsyncApiTest {
                         "correlation-id",
                         "app-id",
                         TrailHeaders.PARENT,
-                        TrailHeaders.NUMBER,
+                        TrailHeaders.INSTANCE_NUMBER,
                         TrailHeaders.SENT,
                         TrailHeaders.ENTERED,
                         TrailHeaders.LEFT,
                         TrailHeaders.TRACEPARENT,
-                        TrailHeaders.UNKNOWN,
+                        TrailHeaders.UNKNOWN_FIELDS,
                         TrailHeaders.TIMER,
                         KanbanMover.DELIVERED_IN,
                         "aion-resent",
@@ -101,8 +101,8 @@ class AsyncApiTest {
 
     @Test
     void theExamplesAreWhatTheyAreCalled() {
-        assertThat(contentType("kanban")).isEqualTo(KanbanCodec.JSON);
-        assertThat(contentType("finished")).isEqualTo(KanbanCodec.JSON);
+        assertThat(contentType("kanban")).isEqualTo(KanbanCodec.JSON_CONTENT_TYPE);
+        assertThat(contentType("finished")).isEqualTo(KanbanCodec.JSON_CONTENT_TYPE);
         assertThat(contentType("receipt")).isEqualTo(Receipt.CONTENT_TYPE);
         assertThat(contentType("progress")).isEqualTo(Progress.CONTENT_TYPE);
         assertThat(KanbanCodec.fromJson(example("kanban")).metadata()).containsEntry("load", 0.93);

@@ -80,11 +80,11 @@ class HandOverTest {
 
         Topology desired = TopologyCompiler.compile(RENAMED, Files.LIMITS);
         round(desired);
-        assertThat(world.reach(Names.after("in.between"), "default.1")).isEmpty();
+        assertThat(world.reach(Names.afterExchange("in.between"), "default.1")).isEmpty();
         world.consumers.put("before.b.001", 0);
         round(desired);
-        assertThat(world.reach(Names.after("in.between"), "default.1"))
-                .containsExactlyInAnyOrder("before.new.001", Names.LOG);
+        assertThat(world.reach(Names.afterExchange("in.between"), "default.1"))
+                .containsExactlyInAnyOrder("before.new.001", Names.LOG_STREAM);
 
         world.messages.put(Names.beforeQueue("in.between", 1), 0);
         end(desired);

@@ -251,7 +251,7 @@ class TopologyPlanPropertyTest {
         if (way.byNew().isEmpty() && !drains) {
             return;
         }
-        Set<String> reached = world.reach(Names.after(way.service()), way.key());
+        Set<String> reached = world.reach(Names.afterExchange(way.service()), way.key());
         Set<String> byNew = way.byNew().orElse(way.byOld());
         boolean bothWays = reachesOnlyOf(way.byOld(), byNew, reached) && reachesOnlyOf(byNew, way.byOld(), reached);
         if (bothWays || !(reached.containsAll(way.byOld()) || reached.containsAll(byNew))) {
@@ -271,7 +271,7 @@ class TopologyPlanPropertyTest {
             boolean passesOn = !Objects.requireNonNull(file.microservices().get(service))
                     .nextService()
                     .isEmpty();
-            return passesOn ? Set.of(queue, Names.LOG) : Set.of(Names.LOG);
+            return passesOn ? Set.of(queue, Names.LOG_STREAM) : Set.of(Names.LOG_STREAM);
         }
         String key = named[0];
         Set<String> queues = routes.targets(service, key, number).stream()
@@ -280,7 +280,7 @@ class TopologyPlanPropertyTest {
         if (queues.isEmpty() && !routes.endsFlow(service, key)) {
             queues.add(Names.UNROUTED);
         }
-        queues.add(Names.LOG);
+        queues.add(Names.LOG_STREAM);
         return queues;
     }
 }

@@ -1,6 +1,6 @@
 package io.aion.status.api;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.messaging.KanbanRefused;
 import io.aion.spring.ProblemException;
 import io.aion.status.gateway.KanbanRejectedException;
@@ -22,7 +22,7 @@ public final class ApiFaults {
     }
 
     @ExceptionHandler
-    public ErrorResponse bad(BadKanban bad) {
+    public ErrorResponse bad(InvalidKanbanException bad) {
         return ProblemException.badRequest(bad.reason());
     }
 

@@ -300,7 +300,7 @@ public final class Board {
     public long oldestUnfinished(Instance instance) {
         return queue(instance)
                 .flatMap(QueueHealth::oldestFlow)
-                .map(flow -> KanbanId.time(flow).orElse(Long.MAX_VALUE))
+                .map(flow -> KanbanId.timestampMillis(flow).orElse(Long.MAX_VALUE))
                 .orElse(Long.MAX_VALUE);
     }
 

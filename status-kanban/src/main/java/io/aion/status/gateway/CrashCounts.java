@@ -48,7 +48,7 @@ final class CrashCounts {
     private record Suspect(Instance instance, String mark) {
 
         static Suspect of(Instance instance, Delivery delivery) {
-            return new Suspect(instance, delivery.named() ? delivery.trail().id() : ContentHash.of(delivery.body()));
+            return new Suspect(instance, delivery.hasMessageId() ? delivery.trail().id() : ContentHash.of(delivery.body()));
         }
     }
 

@@ -7,9 +7,9 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.messaging.KanbanRefused;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.spring.ManagementQueues;
@@ -47,7 +47,7 @@ public final class DirectSend implements AutoCloseable {
     private final ManagementQueues management;
 
     /** The targets whose binding has been checked since {@code services.yml} last changed. */
-    private final Set<Target> bound = ConcurrentHashMap.newKeySet();
+    private final Set<PublishTarget> bound = ConcurrentHashMap.newKeySet();
 
     public DirectSend(GatewayConnections connections, ManagementQueues management, ServicesView file) {
         this.connections = connections;
@@ -63,7 +63,7 @@ public final class DirectSend implements AutoCloseable {
      * @throws KanbanRefused if it can't be delivered, for example because the instance has no queue
      */
     public String send(String service, int number, Kanban kanban) throws InterruptedException {
-        String id = KanbanId.first(connections.clock());
+        String id = KanbanId.newFlowId(connections.clock());
         return send(service, number, kanban, kanban, id, id);
     }
 
@@ -76,8 +76,8 @@ public final class DirectSend implements AutoCloseable {
                 service,
                 number,
                 kanban,
-                kanban.withConnectionKey(ByHand.REPLAYED),
-                KanbanId.first(connections.clock()),
+                kanban.withConnectionKey(ManualAction.REPLAYED),
+                KanbanId.newFlowId(connections.clock()),
                 flow);
     }
 
@@ -88,18 +88,18 @@ public final class DirectSend implements AutoCloseable {
         long start = System.nanoTime();
         // The trail is the kanban's identity and timing. Its zeros and empty strings mean "absent".
         while (!trySend(
-                Target.before(service, number),
+                PublishTarget.forInstance(service, number),
                 new OutboundKanban(kanban, UnknownFields.NONE),
                 new Trail(id, flow, List.of(), "", 0, sent, 0, 0, ""),
                 start)) {
             Thread.sleep(PAUSE);
         }
-        copyToLog(service, logged, new Trail(id, flow, List.of(), ByHand.SERVICE, 0, sent, 0, 0, ""));
+        copyToLog(service, logged, new Trail(id, flow, List.of(), ManualAction.SERVICE, 0, sent, 0, 0, ""));
         return id;
     }
 
     /** Tries to send the kanban. Returns {@code false} while the route to the instance is still being created. */
-    private boolean trySend(Target target, OutboundKanban kanban, Trail trail, long start) throws InterruptedException {
+    private boolean trySend(PublishTarget target, OutboundKanban kanban, Trail trail, long start) throws InterruptedException {
         try {
             requireBinding(target);
             long deadline = Math.min(System.nanoTime() + CONFIRM_TIMEOUT.toNanos(), start + TOTAL_TIMEOUT.toNanos());
@@ -118,7 +118,7 @@ public final class DirectSend implements AutoCloseable {
      * Checks that the instance's queue is bound. A new instance's exchange exists before its binding, and in between
      * RabbitMQ would confirm the kanban but put it into the queue for unrouted kanban.
      */
-    private void requireBinding(Target target) {
+    private void requireBinding(PublishTarget target) {
         try {
             if (!bound.contains(target) && !management.isBound(target)) {
                 throw new KanbanRefused("no queue takes it: the service broker has not connected " + target.exchange()
@@ -136,8 +136,8 @@ public final class DirectSend implements AutoCloseable {
      * confirm.
      */
     private void copyToLog(String service, Kanban kanban, Trail trail) throws InterruptedException {
-        AMQP.BasicProperties copy = DirectCopy.of(TrailHeaders.write(trail, KanbanCodec.JSON), Names.before(service));
-        if (!sender.tryForward(Target.queue(Names.LOG), copy, sender.encode(kanban))) {
+        AMQP.BasicProperties copy = DirectCopy.of(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), Names.beforeExchange(service));
+        if (!sender.tryForward(PublishTarget.forQueue(Names.LOG_STREAM), copy, sender.encode(kanban))) {
             LOG.debug("the log was not told of kanban {}", trail.id());
         }
     }

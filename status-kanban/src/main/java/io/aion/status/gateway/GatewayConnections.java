@@ -8,7 +8,7 @@ import io.aion.messaging.NotConfirmed;
 import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -112,7 +112,7 @@ public final class GatewayConnections implements AutoCloseable {
      *
      * @param deadline a {@link System#nanoTime()} value
      */
-    void sendAndWait(KanbanSender sender, Target target, OutboundKanban outbound, Trail trail, long deadline)
+    void sendAndWait(KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadline)
             throws InterruptedException {
         try {
             send(sender, target, outbound, trail, deadline).get();
@@ -128,7 +128,7 @@ public final class GatewayConnections implements AutoCloseable {
      * @return the confirm, which completes on a thread that must not be blocked; pass a failure to {@link #toException}
      */
     CompletableFuture<Void> send(
-            KanbanSender sender, Target target, OutboundKanban outbound, Trail trail, long deadline)
+            KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadline)
             throws InterruptedException {
         Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
         Optional<CompletableFuture<Void>> accepted =
@@ -162,7 +162,7 @@ public final class GatewayConnections implements AutoCloseable {
     }
 
     private String reason(String fallback) {
-        String fault = sending.fault();
+        String fault = sending.failureReason();
         return fault.isEmpty() ? fallback : fault;
     }
 

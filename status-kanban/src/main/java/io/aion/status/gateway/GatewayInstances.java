@@ -87,7 +87,7 @@ public final class GatewayInstances implements AutoCloseable {
                 receivers.remove(receiver);
                 receiver.whenOpen(stream -> gate.end(stream, null));
             });
-            LOG.info("{} receives", Names.instance(instance.service(), instance.number()));
+            LOG.info("{} receives", Names.instanceName(instance.service(), instance.number()));
             receiver.stream().complete(gate.open(nextStream.incrementAndGet(), observer, deviceName.get(), start));
         } catch (RuntimeException e) {
             receivers.remove(receiver);

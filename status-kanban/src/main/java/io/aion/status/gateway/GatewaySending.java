@@ -4,7 +4,7 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
 import io.aion.kanbanpb.StatusKanban;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.programs.ContentHash;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
@@ -56,7 +56,7 @@ public final class GatewaySending {
             instances.endAfterFailure(TerminateKanban.instance(kanban, sender));
             return DONE;
         }
-        Target target = target(sender, kanban);
+        PublishTarget target = target(sender, kanban);
         OutboundKanban outbound = new OutboundKanban(kanban, UnknownFields.of(message));
         if (isKnown(sender)) {
             return instances
@@ -86,7 +86,7 @@ public final class GatewaySending {
      * Returns the routing target. As in aion-core (this project's predecessor), a kanban goes to the device that it
      * names if {@code services.yml} lists that device, and is routed locally otherwise.
      */
-    private Target target(Instance sender, Kanban kanban) {
+    private PublishTarget target(Instance sender, Kanban kanban) {
         String key = kanban.routingConnectionKey();
         String device = kanban.nextDeviceName();
         boolean local = device.isEmpty()
@@ -95,8 +95,8 @@ public final class GatewaySending {
                 || !(file.current().devices().containsKey(device)
                         || reload().devices().containsKey(device));
         return local
-                ? Target.after(sender.service(), key, sender.number())
-                : Target.after(sender.service(), key, sender.number(), device);
+                ? PublishTarget.onAfterExchange(sender.service(), key, sender.number())
+                : PublishTarget.onAfterExchange(sender.service(), key, sender.number(), device);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.aion.status.gateway;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.messaging.KanbanRefused;
 import io.aion.status.statics.StaticsFullException;
 import io.aion.status.statics.StaticsUnavailableException;
@@ -35,7 +35,7 @@ final class GrpcStatuses {
     static StatusRuntimeException of(Throwable failure) {
         return switch (failure) {
             case StatusRuntimeException status -> status;
-            case BadKanban bad -> invalid(bad.reason());
+            case InvalidKanbanException bad -> invalid(bad.reason());
             case KanbanRefused refused -> invalid(String.valueOf(refused.getMessage()));
             case KanbanRejectedException rejected -> unavailable(String.valueOf(rejected.getMessage()));
             case StaticsFullException full -> exhausted(String.valueOf(full.getMessage()));

@@ -5,7 +5,7 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.kanbanpb.StatusKanban;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
@@ -13,7 +13,7 @@ import io.aion.status.gateway.ReceiveStream.QueuedDelivery;
 import io.aion.status.window.DeliveryLedger;
 import io.aion.status.window.OutstandingKanban;
 import io.aion.status.window.PendingOutput;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import io.grpc.Status;
@@ -121,7 +121,7 @@ final class InstanceGate {
             reader = stream.end(status);
             LOG.info(
                     "{} no longer receives; {} kanban go back to its queue",
-                    Names.instance(instance.service(), instance.number()),
+                    Names.instanceName(instance.service(), instance.number()),
                     requeued.size());
         }
         touch();
@@ -148,14 +148,14 @@ final class InstanceGate {
      * @param deadline a {@link System#nanoTime()} value
      * @return the confirm; see {@link GatewayConnections#send}
      */
-    CompletableFuture<Void> send(Target target, OutboundKanban outbound, String content, long deadline)
+    CompletableFuture<Void> send(PublishTarget target, OutboundKanban outbound, String content, long deadline)
             throws InterruptedException {
         PendingOutput<Optional<Delivery>> output;
         KanbanSender current;
         synchronized (this) {
             current = sender == null ? connections.sender() : sender;
             sender = current;
-            output = ledger.output(content, () -> KanbanId.first(connections.clock()), now());
+            output = ledger.output(content, () -> KanbanId.newFlowId(connections.clock()), now());
         }
         CompletableFuture<Void> confirm;
         try {
@@ -167,7 +167,7 @@ final class InstanceGate {
             throw e;
         }
         // A client may send with another instance's number. The log then attributes the output to that other instance.
-        boolean unlogged = FinishedKey.read(target.routingKey())
+        boolean unlogged = OutputRoutingKey.parse(target.routingKey())
                 .filter(key -> key.number() != instance.number())
                 .isPresent();
         return confirm.whenComplete((_, failure) -> onConfirm(output, failure == null, unlogged));
@@ -215,7 +215,7 @@ final class InstanceGate {
     private void deliverStartKanban(ReceiveStream stream) {
         Kanban kanban =
                 StartKanban.of(instance, settings.data(), connections.clock().instant());
-        Trail trail = Trail.first(KanbanId.first(connections.clock()), instance.service(), instance.number(), 0);
+        Trail trail = Trail.first(KanbanId.newFlowId(connections.clock()), instance.service(), instance.number(), 0);
         StatusKanban message = KanbanCodec.toProto(kanban);
         ledger.started(stream.id, Optional.empty(), message.getSerializedSize(), trail, now());
         stream.write(message);

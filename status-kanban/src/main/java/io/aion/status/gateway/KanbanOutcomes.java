@@ -1,6 +1,6 @@
 package io.aion.status.gateway;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanbanpb.StatusKanban;
 import io.aion.messaging.receiving.Delivery;
@@ -35,19 +35,19 @@ final class KanbanOutcomes {
     /** Converts a delivery to its gRPC message. Returns empty if the kanban was dead-lettered instead. */
     Optional<QueuedDelivery> admit(Instance instance, Delivery delivery) {
         if (crashes.shouldGiveUp(instance, delivery)) {
-            delivery.park("its microservice went away " + attempts + " times before it had handled this kanban");
+            delivery.deadLetter("its microservice went away " + attempts + " times before it had handled this kanban");
             return Optional.empty();
         }
         try {
-            KanbanCodec.checkForGrpc(delivery.kanban());
-        } catch (BadKanban e) {
-            delivery.park(e.reason());
+            KanbanCodec.checkGrpcNesting(delivery.kanban());
+        } catch (InvalidKanbanException e) {
+            delivery.deadLetter(e.reason());
             return Optional.empty();
         }
         StatusKanban message = QueuedDelivery.messageOf(delivery);
         int bytes = message.getSerializedSize();
         if (bytes > maxMessageBytes) {
-            delivery.park("it has " + bytes + " bytes as a message of gRPC, which takes " + maxMessageBytes
+            delivery.deadLetter("it has " + bytes + " bytes as a message of gRPC, which takes " + maxMessageBytes
                     + "; put the data in a file");
             return Optional.empty();
         }
@@ -66,7 +66,7 @@ final class KanbanOutcomes {
             // A kanban that the gateway created itself has no delivery to acknowledge.
             if (kanban.item.orElse(null) instanceof Delivery delivery) {
                 crashes.handled(instance, delivery);
-                delivery.handled();
+                delivery.acknowledge();
                 if (withoutOutput) {
                     listener.handledWithoutOutput(
                             instance, kanban.trail.id(), kanban.trail.flow(), clock.toWallTime(kanban.written));

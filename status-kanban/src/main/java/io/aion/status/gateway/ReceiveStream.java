@@ -30,7 +30,7 @@ final class ReceiveStream {
         }
 
         static StatusKanban messageOf(Delivery delivery) {
-            return UnknownFields.restore(KanbanCodec.toProto(delivery.kanban()), delivery.unknown());
+            return UnknownFields.restore(KanbanCodec.toProto(delivery.kanban()), delivery.unknownFields());
         }
     }
 
@@ -98,7 +98,7 @@ final class ReceiveStream {
     /** Closes the reader and requeues its unacknowledged kanban immediately, since no client is left to handle them. */
     static void requeue(@Nullable KanbanReader reader) {
         if (reader != null) {
-            reader.abandon();
+            reader.closeAsync();
         }
     }
 }

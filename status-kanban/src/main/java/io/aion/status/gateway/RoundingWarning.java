@@ -24,15 +24,15 @@ final class RoundingWarning {
     }
 
     void check(Delivery delivery) {
-        String rounded = warned ? null : KanbanCodec.roundedByGrpc(delivery.kanban());
+        String rounded = warned ? null : KanbanCodec.findKeyRoundedByGrpc(delivery.kanban());
         if (rounded != null) {
             warned = true;
-            KanbanLogLine.about(LOG.atWarn(), delivery.trail())
+            KanbanLogLine.withIds(LOG.atWarn(), delivery.trail())
                     .log(
                             "metadata '{}' has a whole number that gRPC can't carry: {} receives it rounded, and others like it;"
                                     + " send such numbers as text",
                             rounded,
-                            Names.instance(instance.service(), instance.number()));
+                            Names.instanceName(instance.service(), instance.number()));
         }
     }
 }

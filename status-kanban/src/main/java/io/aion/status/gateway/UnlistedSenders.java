@@ -3,7 +3,7 @@ package io.aion.status.gateway;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.status.board.BoundedMap;
 import io.aion.topology.Names;
@@ -40,8 +40,8 @@ public final class UnlistedSenders implements AutoCloseable {
         unrouted = connections.sender();
     }
 
-    void send(Instance sender, Target target, OutboundKanban outbound, long deadline) throws InterruptedException {
-        Trail trail = Trail.first(KanbanId.first(connections.clock()), sender.service(), sender.number(), 0);
+    void send(Instance sender, PublishTarget target, OutboundKanban outbound, long deadline) throws InterruptedException {
+        Trail trail = Trail.first(KanbanId.newFlowId(connections.clock()), sender.service(), sender.number(), 0);
         if (!isMissing(sender.service())) {
             try {
                 connections.sendAndWait(failFast, target, outbound, trail, deadline);
@@ -54,7 +54,7 @@ public final class UnlistedSenders implements AutoCloseable {
                         Names.UNROUTED);
             }
         }
-        connections.sendAndWait(unrouted, new Target(Names.UNROUTED, target.routingKey()), outbound, trail, deadline);
+        connections.sendAndWait(unrouted, new PublishTarget(Names.UNROUTED, target.routingKey()), outbound, trail, deadline);
     }
 
     @Override

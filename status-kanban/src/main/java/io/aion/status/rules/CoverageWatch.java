@@ -105,7 +105,7 @@ public final class CoverageWatch {
                 // instance 1 with no queue figures.
                 String text = "%d of %d limits are checked. %s. See: aionctl get alarms"
                         .formatted(coverage.checked(), coverage.limits(), summary);
-                all.add(new StuckQueue(rule, 1, duration, 0, 0, 0, "", "", StuckQueue.CANT_JUDGE + text));
+                all.add(new StuckQueue(rule, 1, duration, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text));
             }
         });
         // The setting 'by' names the field that tells machines apart. Only a rule without it can mix their values.
@@ -114,7 +114,7 @@ public final class CoverageWatch {
                 .filter(rule -> rule.isRule() && rule.setting("by").isEmpty() && !reported.contains(rule.name()))
                 .forEach(rule -> mixing(rule)
                         .ifPresent(text -> all.add(new StuckQueue(
-                                rule.name(), 1, TROUBLE_AFTER, 0, 0, 0, "", "", StuckQueue.CANT_JUDGE + text))));
+                                rule.name(), 1, TROUBLE_AFTER, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text))));
         return all;
     }
 

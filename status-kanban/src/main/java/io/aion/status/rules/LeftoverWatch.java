@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  * this process). That rule is <em>leaving</em>: it keeps running until it has drained the queue. The second is a
  * <em>detour</em>, a queue whose kanban the service broker moves to their receiver. A rename or a change of a queue's
  * type causes a detour. So does a change of a route: the service broker then <em>holds</em> new kanban in the queue
- * {@link Names#HELD}.
+ * {@link Names#HOLD_QUEUE}.
  */
 final class LeftoverWatch {
 
@@ -95,7 +95,7 @@ final class LeftoverWatch {
         // HELD). At startup, check instead which removed rules still have a queue.
         if (started) {
             leftovers.detours().keySet().stream()
-                    .filter(queue -> !detours.containsKey(queue) && !queue.equals(Names.HELD))
+                    .filter(queue -> !detours.containsKey(queue) && !queue.equals(Names.HOLD_QUEUE))
                     .forEach(queue -> expected.put(queue, System.nanoTime() + CREATE_TIMEOUT.toNanos()));
         } else if (!leftovers.removed().isEmpty()) {
             queues.get().awaitChannel(CONNECT_TIMEOUT);
@@ -111,7 +111,7 @@ final class LeftoverWatch {
      */
     void expectHold() {
         leftovers.expectHold();
-        expected.put(Names.HELD, System.nanoTime() + CREATE_TIMEOUT.toNanos());
+        expected.put(Names.HOLD_QUEUE, System.nanoTime() + CREATE_TIMEOUT.toNanos());
     }
 
     /** Returns the current {@code services.yml}, including the renames of earlier revisions. */
@@ -164,8 +164,8 @@ final class LeftoverWatch {
             // Skip the spills for other devices, whose kanban reach no local rule.
             if (Names.deviceOf(spill.queue()).isEmpty()) {
                 String service = Names.instanceOf(spill.target()).service();
-                queues.put(Names.intake(spill.queue()), service);
-                queues.put(Names.spill(spill.queue()), service);
+                queues.put(Names.intakeQueue(spill.queue()), service);
+                queues.put(Names.spillQueue(spill.queue()), service);
             }
         }
         spilled = queues;

@@ -62,7 +62,7 @@ public record RuleTroubles(
                                 0,
                                 "",
                                 "",
-                                StuckQueue.CANT_JUDGE + item.text())));
+                                StuckQueue.CANNOT_JUDGE_PREFIX + item.text())));
         return List.copyOf(all.values());
     }
 

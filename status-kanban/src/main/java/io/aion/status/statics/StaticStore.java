@@ -1,6 +1,6 @@
 package io.aion.status.statics;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -110,10 +110,10 @@ public final class StaticStore {
 
     /**
      * Stores a kanban and returns its ID. May throw {@link StaticsFullException}, {@link StaticsUnavailableException}, or
-     * {@link BadKanban} if the kanban is invalid.
+     * {@link InvalidKanbanException} if the kanban is invalid.
      */
     public String add(String topic, Kanban kanban) {
-        KanbanCodec.checkForGrpc(kanban);
+        KanbanCodec.checkGrpcNesting(kanban);
         String body = json(kanban);
         String result = call(() -> redis.execute(
                 ADD,
@@ -193,7 +193,7 @@ public final class StaticStore {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns a static kanban as JSON, using the store's larger size limits. May throw {@link BadKanban}. */
+    /** Returns a static kanban as JSON, using the store's larger size limits. May throw {@link InvalidKanbanException}. */
     public static String json(Kanban kanban) {
         return new String(KanbanCodec.toJson(kanban, BODY_LIMITS), StandardCharsets.UTF_8);
     }
@@ -230,11 +230,11 @@ public final class StaticStore {
     private static Kanban kanban(String topic, MapRecord<String, Object, Object> entry) {
         try {
             String body = entry.getValue().getOrDefault(FIELD, "").toString();
-            Kanban kanban = KanbanCodec.decode(KanbanCodec.JSON, body.getBytes(StandardCharsets.UTF_8), BODY_LIMITS)
+            Kanban kanban = KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, body.getBytes(StandardCharsets.UTF_8), BODY_LIMITS)
                     .kanban();
-            KanbanCodec.checkForGrpc(kanban);
+            KanbanCodec.checkGrpcNesting(kanban);
             return kanban;
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             LOG.warn("static kanban {} of topic {} can't be read: {}", entry.getId(), topic, e.reason());
             return Kanban.empty();
         }

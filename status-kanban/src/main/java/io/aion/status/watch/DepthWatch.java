@@ -130,7 +130,7 @@ public final class DepthWatch implements AutoCloseable {
             SpillFile.State spillState = spillFile.read();
             spills = spillState.open();
             // A spill is a stalled receiver's disk buffer. Its count already includes its intake queue.
-            spills.forEach(spill -> newest.remove(Names.intake(spill.queue())));
+            spills.forEach(spill -> newest.remove(Names.intakeQueue(spill.queue())));
             // Suspend the detection of lost kanban while a sender is still retrying or a temporary queue exists. Such
             // kanban are in the log but not yet in their receiver's queue, so they would look lost.
             if (spillState.sendersWait() || newest.keySet().stream().anyMatch(DepthWatch::isDetour)) {
@@ -179,7 +179,7 @@ public final class DepthWatch implements AutoCloseable {
 
     /** Returns whether this is a temporary queue in which kanban wait while a route or a queue is changed. */
     private static boolean isDetour(String queue) {
-        return queue.equals(Names.HELD)
+        return queue.equals(Names.HOLD_QUEUE)
                 || queue.endsWith(Names.UNPACKED_SUFFIX)
                 || (queue.startsWith(Names.BEFORE_PREFIX) && queue.endsWith(Names.SECOND_SUFFIX));
     }

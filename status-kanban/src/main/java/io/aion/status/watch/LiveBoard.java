@@ -4,7 +4,7 @@ import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.log.EmptiedNotice;
 import io.aion.log.LogEntry;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
 import io.aion.services.ServicesFile;
 import io.aion.status.board.Board;
@@ -102,17 +102,17 @@ public final class LiveBoard {
     synchronized void read(List<LogEntry> entries) {
         long now = now();
         for (LogEntry entry : entries) {
-            if (Names.isProgress(entry.routingKey())) {
+            if (Names.isProgressKey(entry.routingKey())) {
                 LogRecord.progress(entry, clock).ifPresent(board::progress);
                 EmptiedNotice.read(entry).ifPresent(board::emptied);
             }
             Trail trail = entry.trail();
             // An operator has resent or dropped a dead-lettered kanban. The entry names that kanban as its first
             // parent.
-            LogRecord.byHand(entry, ByHand.SENT_AGAIN)
+            LogRecord.byHand(entry, ManualAction.SENT_AGAIN)
                     .filter(_ -> entry.hasId())
                     .ifPresent(to -> board.sentAgain(to, trail.parents().getFirst(), trail.flow(), trail.sent()));
-            LogRecord.byHand(entry, ByHand.DROPPED)
+            LogRecord.byHand(entry, ManualAction.DROPPED)
                     .ifPresent(
                             instance -> board.dropped(instance, trail.parents().getFirst()));
             String receiver = DirectCopy.receiver(entry);

@@ -48,7 +48,7 @@ public final class LogWatch implements AutoCloseable {
         this.clock = clock;
         // A batch holds up to one prefetch of entries, and does not wait to fill. The retry delay is constant.
         LogReaderSettings settings = new LogReaderSettings(
-                Names.LOG, PREFETCH, READ_DELAY, PREFETCH, BATCH_BYTES, Duration.ZERO, FIRST_TIMEOUT, retry, retry);
+                Names.LOG_STREAM, PREFETCH, READ_DELAY, PREFETCH, BATCH_BYTES, Duration.ZERO, FIRST_TIMEOUT, retry, retry);
         reader = readers.reader("status-kanban board", settings);
         follower = new LogFollower(reader, new BoardHandler(), clock);
     }

@@ -263,7 +263,7 @@ public final class DeliveryLedger<T> {
         if (origin == null || origin.outputCount >= limits.outputs()) {
             return new PendingOutput<>(Trail.first(firstId.get(), service, number, 0), parent, content, now);
         }
-        String id = KanbanId.derived(origin.trail.id(), service, number, origin.outputCount++);
+        String id = KanbanId.derive(origin.trail.id(), service, number, origin.outputCount++);
         // The handler's start is estimated as the delivery or the previous output, whichever is later.
         long entered = Math.min(now, Math.max(origin.written, lastOutputAt));
         Trail trail = new Trail(

@@ -32,7 +32,7 @@ class NamedDeviceTest {
     private final Wires wires = new Wires("a", "b");
     private final Gateway gateway = new Gateway(wires, Gateway.RULES, DEVICES + SERVICES);
     private final String local = wires.tap("a", Names.afterKey("alert", 1));
-    private final String far = wires.tap("a", Names.anyAfterKey("edge.2"));
+    private final String far = wires.tap("a", Names.deviceBindingKey("edge.2"));
     private final String all = wires.tap("a", "#");
 
     NamedDeviceTest() throws Exception {}

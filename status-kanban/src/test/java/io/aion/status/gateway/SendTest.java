@@ -84,7 +84,7 @@ class SendTest extends TwoServices {
         }
         List<Wires.Taken> taken = wires.take(tap);
         assertThat(taken.get(0).trail().parents()).containsExactly(ids.get(0));
-        assertThat(taken.get(0).trail().id()).isEqualTo(KanbanId.derived(ids.get(0), "b", 1, 0));
+        assertThat(taken.get(0).trail().id()).isEqualTo(KanbanId.derive(ids.get(0), "b", 1, 0));
         assertThat(taken.get(0).trail().entered())
                 .isLessThanOrEqualTo(taken.get(0).trail().left())
                 .isPositive();
@@ -166,7 +166,7 @@ class SendTest extends TwoServices {
                 settings,
                 one -> {
                     received.add(one.kanban());
-                    one.handled();
+                    one.acknowledge();
                 },
                 Clock.systemUTC())) {
             assertThat(java).isNotNull();

@@ -10,7 +10,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.testing.OnRabbitMq;
@@ -66,9 +66,9 @@ class SilentRabbitMqTest {
                     KanbanSender sender = KanbanSender.open(connection, SenderSettings.DEFAULT, clock);
                     senders.add(sender);
                     sender.send(
-                                    Target.after("a", "default", 1),
+                                    PublishTarget.onAfterExchange("a", "default", 1),
                                     Kanban.empty(),
-                                    Trail.first(KanbanId.first(clock), "a", 1, 0))
+                                    Trail.first(KanbanId.newFlowId(clock), "a", 1, 0))
                             .get(60, TimeUnit.SECONDS);
                 }
                 hose.freeze();

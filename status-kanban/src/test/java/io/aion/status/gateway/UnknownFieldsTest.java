@@ -112,10 +112,10 @@ class UnknownFieldsTest {
     }
 
     private void put(int n, Object header) throws Exception {
-        Trail trail = Trail.first(KanbanId.first(Clock.systemUTC()), "test", 1, 1);
-        AMQP.BasicProperties properties = TrailHeaders.write(trail, KanbanCodec.JSON);
+        Trail trail = Trail.first(KanbanId.newFlowId(Clock.systemUTC()), "test", 1, 1);
+        AMQP.BasicProperties properties = TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE);
         Map<String, Object> headers = new HashMap<>(properties.getHeaders());
-        headers.put(TrailHeaders.UNKNOWN, header);
+        headers.put(TrailHeaders.UNKNOWN_FIELDS, header);
         wires.raw("b", properties.builder().headers(headers).build(), KanbanCodec.toJson(Kanban.of(Map.of("n", n))));
     }
 }

@@ -136,7 +136,7 @@ class WindowTest {
             wires.put(
                     "b",
                     Kanban.of(Map.of("n", n, "text", text)),
-                    Trail.first(KanbanId.first(Clock.systemUTC()), "a", 1, 1));
+                    Trail.first(KanbanId.newFlowId(Clock.systemUTC()), "a", 1, 1));
         }
         int before;
         try (Microservice stuck = gateway.microservice("b").receive(InitializeType.START_SERVICE, 1)) {
@@ -156,7 +156,7 @@ class WindowTest {
             wires.put(
                     "b",
                     Kanban.of(Map.of("n", n, "text", text)),
-                    Trail.first(KanbanId.first(Clock.systemUTC()), "a", 1, 1));
+                    Trail.first(KanbanId.newFlowId(Clock.systemUTC()), "a", 1, 1));
         }
         try (Microservice slow = gateway.microservice("b").receive()) {
             await().atMost(SOON).until(() -> slow.received.size() == 5);

@@ -40,7 +40,7 @@ public final class Wires implements AutoCloseable {
         try {
             channel = connection.createChannel();
             channel.confirmSelect();
-            channel.queueDeclare(Names.LOG, true, false, false, Map.of("x-queue-type", "stream"));
+            channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
             for (String parked : List.of(Names.DEAD, Names.UNROUTED)) {
                 channel.exchangeDeclare(parked, "fanout", true);
                 channel.queueDeclare(parked, true, false, false, Map.of("x-queue-type", "quorum"));
@@ -67,22 +67,22 @@ public final class Wires implements AutoCloseable {
 
     /** What the service broker makes for one more service. */
     public final void add(String service) throws IOException {
-        channel.exchangeDeclare(Names.after(service), "topic", true);
-        channel.queueBind(Names.LOG, Names.after(service), "#");
+        channel.exchangeDeclare(Names.afterExchange(service), "topic", true);
+        channel.queueBind(Names.LOG_STREAM, Names.afterExchange(service), "#");
         addDirectExchange(service);
         channel.queueDeclare(Names.beforeQueue(service, 1), true, false, false, ORDERED);
-        channel.queueBind(Names.beforeQueue(service, 1), Names.before(service), "1");
+        channel.queueBind(Names.beforeQueue(service, 1), Names.beforeExchange(service), "1");
     }
 
     /** The service broker's step before it binds the queue. */
     public final void addDirectExchange(String service) throws IOException {
         channel.exchangeDeclare(
-                Names.before(service), "direct", true, false, Map.of("alternate-exchange", Names.UNROUTED));
+                Names.beforeExchange(service), "direct", true, false, Map.of("alternate-exchange", Names.UNROUTED));
     }
 
     /** Everything that {@code from} finishes goes to number 1 of {@code to}. */
     public Wires edge(String from, String to) throws IOException {
-        channel.queueBind(Names.beforeQueue(to, 1), Names.after(from), "#");
+        channel.queueBind(Names.beforeQueue(to, 1), Names.afterExchange(from), "#");
         return this;
     }
 
@@ -90,7 +90,7 @@ public final class Wires implements AutoCloseable {
     public String tap(String service, Map<String, Object> arguments) throws IOException {
         String queue = "tap." + service;
         channel.queueDeclare(queue, true, false, false, arguments);
-        channel.queueBind(queue, Names.after(service), "#");
+        channel.queueBind(queue, Names.afterExchange(service), "#");
         return queue;
     }
 
@@ -98,7 +98,7 @@ public final class Wires implements AutoCloseable {
     public List<String> put(String service, int from, int to) throws Exception {
         List<String> ids = new ArrayList<>();
         for (int n = from; n < to; n++) {
-            String id = KanbanId.first(Clock.systemUTC());
+            String id = KanbanId.newFlowId(Clock.systemUTC());
             ids.add(id);
             put(service, Kanban.of(Map.of("n", n)), Trail.first(id, "test", 1, System.currentTimeMillis() * 1000));
         }
@@ -106,7 +106,7 @@ public final class Wires implements AutoCloseable {
     }
 
     public void put(String service, Kanban kanban, Trail trail) throws Exception {
-        raw(service, TrailHeaders.write(trail, KanbanCodec.JSON), KanbanCodec.toJson(kanban, KanbanLimits.GRPC));
+        raw(service, TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), KanbanCodec.toJson(kanban, KanbanLimits.GRPC));
     }
 
     public void publish(String exchange, String key, AMQP.BasicProperties properties, byte[] body) throws Exception {
@@ -119,8 +119,8 @@ public final class Wires implements AutoCloseable {
     }
 
     public void makeLog(String service) throws IOException {
-        channel.queueDeclare(Names.LOG, true, false, false, Map.of("x-queue-type", "stream"));
-        channel.queueBind(Names.LOG, Names.after(service), "#");
+        channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
+        channel.queueBind(Names.LOG_STREAM, Names.afterExchange(service), "#");
     }
 
     public void raw(String service, AMQP.BasicProperties properties, byte[] body) throws Exception {
@@ -132,7 +132,7 @@ public final class Wires implements AutoCloseable {
     public String tap(String service, String keys) throws IOException {
         String queue = "tap." + keys;
         channel.queueDeclare(queue, true, false, false, Map.of());
-        channel.queueBind(queue, Names.after(service), keys);
+        channel.queueBind(queue, Names.afterExchange(service), keys);
         return queue;
     }
 

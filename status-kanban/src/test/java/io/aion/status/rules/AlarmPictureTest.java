@@ -108,7 +108,7 @@ class AlarmPictureTest extends HostedRules {
     }
 
     private Map<String, ?> frame(int number, boolean person, int readers) throws IOException {
-        String key = KanbanId.first(at(number));
+        String key = KanbanId.newFlowId(at(number));
         Files.write(Files.createDirectories(home.resolve("Data/gate_1/payload")).resolve(key), jpeg(number));
         Map<String, ?> reference = Map.of("in", "file", "of", "gate_1", "key", key, "bytes", 3, "readers", readers);
         return Map.of("camera", "gate-1", "person", person, "aion-payloads", Map.of("frame", reference));

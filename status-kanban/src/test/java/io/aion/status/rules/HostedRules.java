@@ -50,7 +50,7 @@ abstract class HostedRules {
     }
 
     static Trail put(Wires wires, String service, long millis, Map<String, ?> metadata) throws Exception {
-        Trail trail = Trail.first(KanbanId.first(at(millis)), "test", 1, 1);
+        Trail trail = Trail.first(KanbanId.newFlowId(at(millis)), "test", 1, 1);
         wires.put(service, Kanban.of(metadata), trail);
         return trail;
     }
@@ -60,7 +60,7 @@ abstract class HostedRules {
     }
 
     static long ownTime(Taken taken) {
-        return KanbanId.time(taken.trail().flow()).orElseThrow() - THEN;
+        return KanbanId.timestampMillis(taken.trail().flow()).orElseThrow() - THEN;
     }
 
     static List<Taken> take(Wires wires, String queue, int atLeast) {

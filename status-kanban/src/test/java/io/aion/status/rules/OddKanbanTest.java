@@ -66,7 +66,7 @@ class OddKanbanTest extends HostedRules {
             String raised = wires.tap("high", "raised.1");
             Map<String, Object> reading = Map.of("bar", 200, "samples", "x".repeat(100_000));
             byte[] cut = Arrays.copyOf(KanbanCodec.toJson(Kanban.of(reading)), 90_000);
-            wires.raw("high", TrailHeaders.write(Trail.first("cut", "test", 1, 0), KanbanCodec.JSON), cut);
+            wires.raw("high", TrailHeaders.toProperties(Trail.first("cut", "test", 1, 0), KanbanCodec.JSON_CONTENT_TYPE), cut);
             put(wires, "high", 0, reading);
             host.follow("  high: {readyMade: {alarm: {when: bar > 100}}}\n");
 
@@ -88,7 +88,7 @@ class OddKanbanTest extends HostedRules {
                 Connection connection = wires.host().connect()) {
             Channel channel = connection.createChannel();
             channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
-            channel.queueBind("full", Names.after("high"), Names.receiptKey(1));
+            channel.queueBind("full", Names.afterExchange("high"), Names.receiptKey(1));
             String receipts = wires.tap("high", Names.receiptKey(1));
             Trail reading = put(wires, "high", 0, Map.of("bar", 1));
 

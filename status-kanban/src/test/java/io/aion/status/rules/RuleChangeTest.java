@@ -165,7 +165,7 @@ class RuleChangeTest extends HostedRules {
                 Connection connection = wires.host().connect()) {
             Channel channel = connection.createChannel();
             channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
-            channel.queueBind("full", Names.after("last"), "default.1");
+            channel.queueBind("full", Names.afterExchange("last"), "default.1");
             String passed = wires.tap("last", "default.1");
             putWarmAndCold(wires, "between", 0, 300);
             putWarmAndCold(wires, "last", 300, 310);
@@ -193,7 +193,7 @@ class RuleChangeTest extends HostedRules {
             wires.put(
                     service,
                     Kanban.of(Map.of("n", n, "badge", "B", "temp", n % 2 == 0 ? 12 : 0)),
-                    Trail.first(KanbanId.first(at(n * 5_000L)), "test", 1, n + 1));
+                    Trail.first(KanbanId.newFlowId(at(n * 5_000L)), "test", 1, n + 1));
         }
     }
 
@@ -317,17 +317,17 @@ class RuleChangeTest extends HostedRules {
             String rows = wires.tap("count", "default.1");
             Channel channel = connection.createChannel();
             channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
-            channel.queueBind("full", Names.after("warm"), "raised.1");
-            channel.queueBind(Names.beforeQueue(before, 1), Names.after("warm"), "raised.1");
+            channel.queueBind("full", Names.afterExchange("warm"), "raised.1");
+            channel.queueBind(Names.beforeQueue(before, 1), Names.afterExchange("warm"), "raised.1");
             try (Running host = new Running(wires, TestRedis.get())) {
                 host.follow(alarmThatIsCounted(List.of(before)));
                 put(wires, "warm", 0, Map.of("badge", "A", "temp", 12));
                 take(wires, rows, 1);
             }
             wires.delete("full");
-            channel.queueUnbind(Names.beforeQueue(before, 1), Names.after("warm"), "raised.1");
+            channel.queueUnbind(Names.beforeQueue(before, 1), Names.afterExchange("warm"), "raised.1");
             for (String next : after) {
-                channel.queueBind(Names.beforeQueue(next, 1), Names.after("warm"), "raised.1");
+                channel.queueBind(Names.beforeQueue(next, 1), Names.afterExchange("warm"), "raised.1");
             }
 
             try (Running host = new Running(wires, TestRedis.get())) {

@@ -94,7 +94,7 @@ class RuleGroupTest extends HostedRules {
             Path frames = Files.createDirectories(home.resolve("Data/camera_1/payload"));
             Instant end = Instant.now().plus(SOON);
             for (int i = 0; i < 20; i++) {
-                String key = KanbanId.first(at(i));
+                String key = KanbanId.newFlowId(at(i));
                 Path frame = Files.writeString(frames.resolve(key), "x");
                 Map<String, ?> reference = Map.of("in", "file", "of", "camera_1", "key", key, "bytes", 1, "readers", 1);
                 put(wires, "sum", i, Map.of("n", 1, "aion-payloads", Map.of("frame", reference)));
@@ -113,7 +113,7 @@ class RuleGroupTest extends HostedRules {
             host.follow(SUM);
             Trail reading = put(wires, "first", 0, Map.of("raw", 1));
             assertThat(take(wires, receipts, 1).getFirst().body())
-                    .contains(KanbanId.derived(reading.id(), "first", 1, 0));
+                    .contains(KanbanId.derive(reading.id(), "first", 1, 0));
             for (int i = 1; i < 100; i++) {
                 put(wires, "first", i, Map.of("raw", 1));
             }

@@ -70,7 +70,7 @@ class RuleStateTest extends HostedRules {
                       control: {readyMade: {alarm: {silence: 4s}}}
                     """);
             Instance lookup = new Instance("lookup", 1);
-            String held = KanbanId.first(at(1));
+            String held = KanbanId.newFlowId(at(1));
             host.board.sentByHand(lookup, held, held);
             put(wires, "sums", 0, Map.of("n", 1));
 
@@ -87,7 +87,7 @@ class RuleStateTest extends HostedRules {
         try (Wires wires = new Wires("meters", "building");
                 Running host = new Running(wires, TestRedis.get());
                 Connection connection = wires.host().connect()) {
-            connection.createChannel().queueBind(Names.beforeQueue("building", 1), Names.after("meters"), "default.1");
+            connection.createChannel().queueBind(Names.beforeQueue("building", 1), Names.afterExchange("meters"), "default.1");
             String rows = wires.tap("building", "default.1");
             put(wires, "meters", 3_000, Map.of("meter", "b", "kw", 20));
             for (int second : List.of(9, 19, 29)) {

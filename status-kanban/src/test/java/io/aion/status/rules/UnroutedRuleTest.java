@@ -29,7 +29,7 @@ class UnroutedRuleTest extends HostedRules {
     }
 
     private void runWithoutRoutes(boolean hasExchange) throws Exception {
-        String after = Names.after("inserted");
+        String after = Names.afterExchange("inserted");
         try (Wires wires = new Wires("inserted", "count");
                 Connection connection = wires.host().connect();
                 Running host = new Running(wires, TestRedis.get())) {

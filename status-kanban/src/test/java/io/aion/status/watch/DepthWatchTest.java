@@ -127,7 +127,7 @@ class DepthWatchTest {
         String queue = Names.beforeQueue("b", 1);
         SpillFile.Spill spill = new SpillFile.Spill(queue, queue, CLOCK.instant(), 50, 20, null, null, null);
         note(new SpillFile.State(List.of(spill), false));
-        counts = "[" + counted(queue, 3) + "," + counted(Names.intake(queue), 20) + "]";
+        counts = "[" + counted(queue, 3) + "," + counted(Names.intakeQueue(queue), 20) + "]";
         depths.start();
         await().atMost(SOON).until(() -> board.view().totals().waiting() == 73);
         finish("k2", "b", "k1");

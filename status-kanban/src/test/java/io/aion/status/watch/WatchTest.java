@@ -100,8 +100,8 @@ class WatchTest {
                 .build();
         String handled = "[{\"id\":\"x1\",\"flow\":\"f\",\"parent\":\"k1\",\"entered\":1,\"left\":2},"
                 + "{\"id\":\"x2\",\"flow\":\"f\",\"parent\":\"k2\",\"entered\":3,\"left\":4}]";
-        wires.publish(Names.after("a.x"), Names.receiptKey(1), properties, handled.getBytes(StandardCharsets.UTF_8));
-        wires.publish(Names.after("a.x"), Names.receiptKey(1), properties, new byte[0]);
+        wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), properties, handled.getBytes(StandardCharsets.UTF_8));
+        wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), properties, new byte[0]);
         finish(1);
         await().atMost(SOON).until(() -> board.view().totals().kanban() == 3);
         BoardState.Line line = board.view().services().getFirst();
@@ -117,8 +117,8 @@ class WatchTest {
                 .contentType(Progress.CONTENT_TYPE)
                 .build();
         String half = "{\"parent\":\"k1\",\"flow\":\"f\",\"done\":0.5,\"text\":\"tile 4 of 8\"}";
-        wires.publish(Names.after("a.x"), Names.progressKey(1), properties, new byte[0]);
-        wires.publish(Names.after("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
+        wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, new byte[0]);
+        wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
         await().atMost(SOON).until(() -> board.view().services().getFirst().progress() != null);
         BoardState.Line line = board.view().services().getFirst();
         BoardState.Progress progress = Objects.requireNonNull(line.progress());
@@ -131,8 +131,8 @@ class WatchTest {
                 .contentType(Receipt.CONTENT_TYPE)
                 .build();
         String handled = "[{\"id\":\"x1\",\"flow\":\"f\",\"parent\":\"k1\",\"entered\":1,\"left\":2}]";
-        wires.publish(Names.after("a.x"), Names.receiptKey(1), receipt, handled.getBytes(StandardCharsets.UTF_8));
-        wires.publish(Names.after("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
+        wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), receipt, handled.getBytes(StandardCharsets.UTF_8));
+        wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
         finish(1);
         await().atMost(SOON).until(() -> board.view().totals().kanban() == 2);
         assertThat(board.view().services().getFirst().progress()).isNull();
@@ -162,13 +162,13 @@ class WatchTest {
 
     @Test
     void aLogThatIsMadeLaterIsWaitedForAndAKanbanOfAStrangeClientIsCounted() throws Exception {
-        wires.delete(Names.LOG);
+        wires.delete(Names.LOG_STREAM);
         log.start();
         await().during(Duration.ofMillis(300)).until(() -> !log.isReading());
         wires.makeLog("b");
         await().atMost(SOON).until(log::isReading);
-        wires.publish(Names.after("b"), "default.1", new AMQP.BasicProperties(), "{}".getBytes(StandardCharsets.UTF_8));
-        wires.publish(Names.after("b"), "no number", new AMQP.BasicProperties(), new byte[] {1, 2, 3});
+        wires.publish(Names.afterExchange("b"), "default.1", new AMQP.BasicProperties(), "{}".getBytes(StandardCharsets.UTF_8));
+        wires.publish(Names.afterExchange("b"), "no number", new AMQP.BasicProperties(), new byte[] {1, 2, 3});
         finishAs("b", 1);
         await().atMost(SOON).until(() -> board.view().totals().kanban() == 2);
         assertThat(board.view().services().getFirst().out()).isEqualTo(2);
@@ -181,11 +181,11 @@ class WatchTest {
     private void finishAs(String service, int count) throws Exception {
         for (int i = 0; i < count; i++) {
             long now = CLOCK.millis() * 1_000;
-            Trail trail = new Trail(KanbanId.first(CLOCK), "f", List.of("p" + i), service, 1, now, now, now, "");
+            Trail trail = new Trail(KanbanId.newFlowId(CLOCK), "f", List.of("p" + i), service, 1, now, now, now, "");
             wires.publish(
-                    Names.after(service),
+                    Names.afterExchange(service),
                     Names.afterKey("default", 1),
-                    TrailHeaders.write(trail, KanbanCodec.JSON),
+                    TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                     "{}".getBytes(StandardCharsets.UTF_8));
         }
     }

@@ -25,7 +25,7 @@ class DeliveryLedgerTest {
         PendingOutput<String> output = answer("o", SECOND);
         assertThat(output.trail().parents()).containsExactly("k1");
         assertThat(output.trail().flow()).isEqualTo("flow-k1");
-        assertThat(output.trail().id()).isEqualTo(KanbanId.derived("k1", "b", 1, 0));
+        assertThat(output.trail().id()).isEqualTo(KanbanId.derive("k1", "b", 1, 0));
         assertThat(items(ledger.confirmed(output, SECOND))).containsExactly("k1");
         assertThat(answer("p", 2 * SECOND).trail().parents()).containsExactly("k2");
     }
@@ -76,7 +76,7 @@ class DeliveryLedgerTest {
         ledger.confirmed(answer("o", 1), 1);
         PendingOutput<String> second = answer("p", 2);
         assertThat(second.trail().flow()).isEqualTo("flow-k1");
-        assertThat(second.trail().id()).isEqualTo(KanbanId.derived("k1", "b", 1, 1));
+        assertThat(second.trail().id()).isEqualTo(KanbanId.derive("k1", "b", 1, 1));
         assertThat(ledger.confirmed(second, 2)).isEmpty();
     }
 

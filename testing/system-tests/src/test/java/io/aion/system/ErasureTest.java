@@ -10,7 +10,7 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.testing.OnRabbitMq;
 import io.aion.topology.Names;
@@ -66,14 +66,14 @@ class ErasureTest {
     private static Path seen(Device device, KanbanSender sender, String person, String key, Instant at)
             throws Exception {
         Path file = Files.createDirectories(device.data().resolve("door_1/pictures"))
-                .resolve(KanbanId.first(CLOCK) + ".jpg");
+                .resolve(KanbanId.newFlowId(CLOCK) + ".jpg");
         Files.writeString(file, "a picture");
         Kanban kanban = Kanban.of(Map.of("person", Map.of("id", person)))
                 .withFiles(device.data().resolve("door_1").toString(), List.of(file.toString()));
         sender.send(
-                        Target.after("door", key, 1),
+                        PublishTarget.onAfterExchange("door", key, 1),
                         kanban,
-                        Trail.first(KanbanId.first(CLOCK), "door", 1, ChronoUnit.MICROS.between(Instant.EPOCH, at)))
+                        Trail.first(KanbanId.newFlowId(CLOCK), "door", 1, ChronoUnit.MICROS.between(Instant.EPOCH, at)))
                 .get(60, TimeUnit.SECONDS);
         return file;
     }

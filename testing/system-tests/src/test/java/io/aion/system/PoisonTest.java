@@ -149,7 +149,7 @@ class PoisonTest {
                     .contentType(type)
                     .deliveryMode(2)
                     .build();
-            channel.basicPublish(Names.before(service), Names.directKey(1), true, properties, body);
+            channel.basicPublish(Names.beforeExchange(service), Names.directKey(1), true, properties, body);
             channel.waitForConfirmsOrDie(LIMIT.toMillis());
         }
     }

@@ -10,7 +10,7 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.rules.Output;
 import io.aion.rules.RuleInput;
@@ -111,8 +111,8 @@ class RuleKillTest {
         for (int i = 0; i < READINGS_FOR_A_KILL; i++) {
             time += STEP;
             Kanban reading = Kanban.of(Map.of("raw", random.nextInt(4_000)));
-            String id = KanbanId.first(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
-            var unused = press.send(Target.after("press", "default", 1), reading, Trail.first(id, "press", 1, 0));
+            String id = KanbanId.newFlowId(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
+            var unused = press.send(PublishTarget.onAfterExchange("press", "default", 1), reading, Trail.first(id, "press", 1, 0));
             Kanban computed = toBar.receive(new RuleInput(reading, "", time, time), time)
                     .getFirst()
                     .kanban();

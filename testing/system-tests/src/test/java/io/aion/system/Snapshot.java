@@ -47,7 +47,7 @@ record Snapshot(Map<String, String> processes, List<String> broker, String file,
 
     /** The data-sweeper makes this queue when it is ready, whatever the file says. */
     private static boolean isSweepers(JsonNode queue) {
-        return queue.asString().equals(Names.ERASURES);
+        return queue.asString().equals(Names.ERASURES_QUEUE);
     }
 
     /** The process of each instance. */

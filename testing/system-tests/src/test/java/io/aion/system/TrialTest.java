@@ -253,11 +253,11 @@ class TrialTest {
             for (int step = 0; step < STEPS; step++) {
                 Instant time = last.minus(STEP.multipliedBy(STEPS - 1 - step));
                 Trail trail =
-                        Trail.first(KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), source, 1, Micros.of(time));
+                        Trail.first(KanbanId.newFlowId(Clock.fixed(time, ZoneOffset.UTC)), source, 1, Micros.of(time));
                 channel.basicPublish(
-                        Names.after(source),
+                        Names.afterExchange(source),
                         Names.afterKey(Kanban.DEFAULT_KEY, 1),
-                        TrailHeaders.write(trail, KanbanCodec.JSON),
+                        TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                         KanbanCodec.toJson(kanban.apply(step)));
             }
             channel.waitForConfirmsOrDie(Progress.LIMIT.toMillis());

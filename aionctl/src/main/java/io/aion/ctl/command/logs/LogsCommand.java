@@ -224,7 +224,7 @@ public final class LogsCommand extends AionCommand {
                 printTask.run();
             }
         }
-        readers.forEach(reader -> Threads.untilInterrupted(reader::join));
+        readers.forEach(reader -> Threads.runUntilInterrupted(reader::join));
         if (!failures.isEmpty()) {
             throw failures.getFirst();
         }

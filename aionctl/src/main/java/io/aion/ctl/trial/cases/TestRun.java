@@ -128,7 +128,7 @@ public final class TestRun {
             metadata.putAll(answer.metadata());
             results.onOutput(new OutputKanban(
                     instance,
-                    KanbanId.derived(input.id(), instance.service(), instanceNumber, 0),
+                    KanbanId.derive(input.id(), instance.service(), instanceNumber, 0),
                     input.flow(),
                     input.eventTime(),
                     input.sentAt(),
@@ -148,7 +148,7 @@ public final class TestRun {
         Instant end = start.plus(step.duration());
         Instant now = start;
         do {
-            String id = KanbanId.first(Clock.fixed(now, ZoneOffset.UTC));
+            String id = KanbanId.newFlowId(Clock.fixed(now, ZoneOffset.UTC));
             pipeline.feed(new OutputKanban(sender, id, id, now, now, kanban, step.to(), Duration.ZERO, null));
             now = now.plus(step.interval());
         } while (now.isBefore(end));

@@ -124,8 +124,8 @@ final class RuleStage implements Stage {
             Instant time = Instant.ofEpochMilli(output.time());
             boolean continuesFlow = parent != null && parent.eventTime().equals(time);
             String id = parent != null && continuesFlow
-                    ? KanbanId.derived(parent.id(), instance.service(), instance.number(), i)
-                    : KanbanId.first(Clock.fixed(time, ZoneOffset.UTC));
+                    ? KanbanId.derive(parent.id(), instance.service(), instance.number(), i)
+                    : KanbanId.newFlowId(Clock.fixed(time, ZoneOffset.UTC));
             listener.onOutput(new OutputKanban(
                     instance,
                     id,

@@ -13,7 +13,7 @@ import io.aion.rules.Rule;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names.Instance;
-import io.aion.topology.Numbers;
+import io.aion.topology.InstanceNumbers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -174,7 +174,7 @@ public final class Wiring {
             String name = qualifiedName(target.device(), target.service());
             int scale = file.microservice(name).map(Microservice::scale).orElse(target.number());
             // Wrap the instance number around if the receiver has fewer instances.
-            receivers.add(new Instance(name, Numbers.same(target.number(), scale)));
+            receivers.add(new Instance(name, InstanceNumbers.sameOrWrapped(target.number(), scale)));
         }
         return receivers;
     }

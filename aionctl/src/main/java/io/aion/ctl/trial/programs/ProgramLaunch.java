@@ -31,7 +31,7 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
             "PATH|HOME|USER|LOGNAME|SHELL|LANG|LANGUAGE|LC_.*|TZ|TMPDIR|JAVA_HOME|LD_LIBRARY_PATH|SSL_CERT_.*");
 
     String instanceName() {
-        return Names.instance(service.name(), instanceNumber);
+        return Names.instanceName(service.name(), instanceNumber);
     }
 
     String queue() {
@@ -40,7 +40,7 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
 
     /** Returns the output exchange. Each instance has its own, which keeps their outputs apart. */
     String exchange() {
-        return Names.after(instanceName());
+        return Names.afterExchange(instanceName());
     }
 
     String device() {

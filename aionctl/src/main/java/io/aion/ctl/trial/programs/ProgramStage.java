@@ -20,7 +20,7 @@ import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.services.Secrets;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -137,7 +137,7 @@ final class ProgramStage implements Stage {
                     0,
                     "");
             // Transient delivery is enough for a temporary RabbitMQ.
-            BasicProperties properties = TrailHeaders.write(trail, KanbanCodec.JSON)
+            BasicProperties properties = TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE)
                     .builder()
                     .deliveryMode(1)
                     .build();
@@ -149,10 +149,10 @@ final class ProgramStage implements Stage {
 
     /** Tells the program to fire the timers that are due by the given time. */
     private void sendTick(Instant time) throws IOException {
-        String id = KanbanId.first(Clock.fixed(time, ZoneOffset.UTC));
+        String id = KanbanId.newFlowId(Clock.fixed(time, ZoneOffset.UTC));
         unansweredIds.add(id);
         BasicProperties properties = new BasicProperties.Builder()
-                .contentType(KanbanCodec.JSON)
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .messageId(id)
                 .headers(Map.of(TrailHeaders.TICK, true))
                 .build();
@@ -226,21 +226,21 @@ final class ProgramStage implements Stage {
         String routingKey = message.getEnvelope().getRoutingKey();
         if (message.getEnvelope().getExchange().equals(Names.DEAD)) {
             String id = properties.getMessageId();
-            String reason = TrailHeaders.text(properties, DeadHeaders.REASON);
+            String reason = TrailHeaders.stringValue(properties, DeadHeaders.REASON);
             if (unansweredIds.remove(id) && inputs.get(id) instanceof OutputKanban kanban) {
                 listener.onRejected(kanban, reason);
-            } else if (!TrailHeaders.text(properties, TrailHeaders.TIMER).isEmpty()) {
+            } else if (!TrailHeaders.stringValue(properties, TrailHeaders.TIMER).isEmpty()) {
                 Instant time = timeEncodedIn(id, until);
                 Names.Instance instance = new Names.Instance(launch.service().name(), launch.instanceNumber());
                 listener.onRejected(
                         new OutputKanban(instance, id, id, time, time, Kanban.empty(), "", Duration.ZERO, null),
                         reason);
             }
-        } else if (Names.isReceipt(routingKey)) {
+        } else if (Names.isReceiptKey(routingKey)) {
             Receipt.read(properties, message.getBody())
                     .forEach(handled -> handled.parents().forEach(unansweredIds::remove));
-        } else if (!Names.isProgress(routingKey)
-                && FinishedKey.read(routingKey).orElse(null) instanceof FinishedKey key) {
+        } else if (!Names.isProgressKey(routingKey)
+                && OutputRoutingKey.parse(routingKey).orElse(null) instanceof OutputRoutingKey key) {
             Trail trail = TrailHeaders.read(properties, Clock.systemUTC());
             trail.parents().forEach(unansweredIds::remove);
             OutputKanban parent = trail.parents().isEmpty()
@@ -265,7 +265,7 @@ final class ProgramStage implements Stage {
     }
 
     private static Instant timeEncodedIn(String id, Instant fallback) {
-        return Instant.ofEpochMilli(KanbanId.time(id).orElse(fallback.toEpochMilli()));
+        return Instant.ofEpochMilli(KanbanId.timestampMillis(id).orElse(fallback.toEpochMilli()));
     }
 
     /**

@@ -135,7 +135,7 @@ final class CsvReader {
         }
         entry = entry.with("at", Json.of(sentAt.toString()));
         if (entry.at("id").isNull()) {
-            entry = entry.with("id", Json.of(KanbanId.first(Clock.fixed(sentAt, ZoneOffset.UTC))));
+            entry = entry.with("id", Json.of(KanbanId.newFlowId(Clock.fixed(sentAt, ZoneOffset.UTC))));
         }
         return entry.at("flow").isNull() ? entry.with("flow", entry.at("id")) : entry;
     }

@@ -5,7 +5,7 @@ import io.aion.ctl.json.PlainValues;
 import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
-import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.ManualAction;
 import io.aion.topology.Names.Instance;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,8 +32,8 @@ public final class RecordingEntries {
      * </ul>
      */
     public static boolean isKanban(Json entry) {
-        boolean isNote = entry.text("service").equals(ByHand.SERVICE)
-                && (!entry.items("parents").isEmpty() || entry.text("key").equals(ByHand.REPLAYED));
+        boolean isNote = entry.text("service").equals(ManualAction.SERVICE)
+                && (!entry.items("parents").isEmpty() || entry.text("key").equals(ManualAction.REPLAYED));
         return !isNote && !entry.text("key").isEmpty() && entry.text("bad").isEmpty();
     }
 
@@ -67,7 +67,7 @@ public final class RecordingEntries {
                 new Instance(entry.text("service"), instanceNumber),
                 entry.text("id"),
                 flow,
-                Instant.ofEpochMilli(KanbanId.time(flow).orElse(sentAt.toEpochMilli())),
+                Instant.ofEpochMilli(KanbanId.timestampMillis(flow).orElse(sentAt.toEpochMilli())),
                 sentAt,
                 kanban,
                 device.isEmpty() ? entry.text("toService") : device + "/",

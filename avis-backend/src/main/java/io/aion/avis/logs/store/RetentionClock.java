@@ -1,7 +1,7 @@
 package io.aion.avis.logs.store;
 
 import io.aion.avis.logs.lines.BlockIndex;
-import io.aion.time.Dates;
+import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
 import java.time.Clock;
 import java.time.Instant;
@@ -14,17 +14,17 @@ final class RetentionClock {
 
     private final Clock clock;
     private final SteadyClock monotonicClock;
-    private final Dates trustedTime;
+    private final TrustedClock trustedTime;
 
     /** Starts from the last trustworthy time that the stored blocks show. */
     RetentionClock(BlockIndex index, Clock clock) {
         this.clock = clock;
         this.monotonicClock = new SteadyClock(clock);
-        this.trustedTime = new Dates(index.trustedTime(Dates.DOUBT).map(Instant::ofEpochMilli), monotonicClock.now());
+        this.trustedTime = new TrustedClock(index.trustedTime(TrustedClock.JUMP_GRACE_PERIOD).map(Instant::ofEpochMilli), monotonicClock.now());
     }
 
     /** Returns the trusted time, in epoch milliseconds. */
     long now() {
-        return trustedTime.at(clock.instant(), monotonicClock.now()).date().toEpochMilli();
+        return trustedTime.update(clock.instant(), monotonicClock.now()).time().toEpochMilli();
     }
 }

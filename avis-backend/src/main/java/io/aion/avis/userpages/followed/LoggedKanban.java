@@ -1,6 +1,6 @@
 package io.aion.avis.userpages.followed;
 
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -8,7 +8,7 @@ import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.Receipt;
 import io.aion.spring.DataLinks;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.util.List;
@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record LoggedKanban(
         Trail trail,
         String service,
-        FinishedKey key,
+        OutputRoutingKey key,
         @Nullable LogEntry entry) {
 
     /** Limits the file links per kanban. Each link must be signed, and a kanban may list 10,000 files. */
@@ -40,19 +40,19 @@ public record LoggedKanban(
      * for other entries. The sender is taken from the exchange and routing key, which RabbitMQ has checked.
      */
     public static List<LoggedKanban> of(LogEntry entry) {
-        Optional<FinishedKey> key = FinishedKey.read(entry.routingKey());
-        if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty() || Names.isProgress(entry.routingKey())) {
+        Optional<OutputRoutingKey> key = OutputRoutingKey.parse(entry.routingKey());
+        if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty() || Names.isProgressKey(entry.routingKey())) {
             return List.of();
         }
         String service = Names.unescape(entry.exchange().substring(Names.AFTER_PREFIX.length()));
-        if (!Names.isReceipt(entry.routingKey())) {
+        if (!Names.isReceiptKey(entry.routingKey())) {
             return List.of(new LoggedKanban(entry.trail(), service, key.get(), entry));
         }
         try {
             return Receipt.read(entry.properties(), entry.body()).stream()
                     .map(trail -> new LoggedKanban(trail, service, key.get(), null))
                     .toList();
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             return List.of();
         }
     }
@@ -67,7 +67,7 @@ public record LoggedKanban(
             return Optional.ofNullable(entry)
                     .map(logEntry -> KanbanCodec.decode(logEntry.properties().getContentType(), logEntry.body(), KanbanLimits.STANDARD)
                             .kanban());
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             return Optional.empty();
         }
     }

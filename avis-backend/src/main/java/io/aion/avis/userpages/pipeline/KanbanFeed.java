@@ -39,7 +39,7 @@ public final class KanbanFeed implements AutoCloseable {
      * for a batch to fill. The shared reader batches entries for up to 25 ms, which would delay replies.
      */
     private static final LogReaderSettings READER_SETTINGS = new LogReaderSettings(
-            Names.LOG,
+            Names.LOG_STREAM,
             // The prefetch count, and the read delay.
             256,
             Duration.ofMillis(5),

@@ -3,7 +3,7 @@ package io.aion.avis.userpages.pipeline;
 import io.aion.avis.userpages.followed.LoggedKanban;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +71,7 @@ public final class ReplyTracker {
      * sender matches {@link #replyService}. The receivers of any other output become expected steps.
      */
     FlowOutcome onKanban(LoggedKanban kanban, InstanceRoutes routes) {
-        FinishedKey key = kanban.key();
+        OutputRoutingKey key = kanban.key();
         if (kanban.entry() != null && !firstStepOnly) {
             List<Destination> receivers = routes.targets(kanban.service(), key.connectionKey(), key.number());
             if (!key.device().isEmpty() || !receivers.stream().allMatch(Destination::local)) {

@@ -213,10 +213,10 @@ class FollowedKanbanTest {
 
     private void finish(String service, String metadata, Duration sinceFlowBegan) {
         Trail trail = Trail.first(
-                KanbanId.first(Clock.offset(clock, sinceFlowBegan.negated())), service, 1, clock.millis() * 1_000);
+                KanbanId.newFlowId(Clock.offset(clock, sinceFlowBegan.negated())), service, 1, clock.millis() * 1_000);
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         LogEntry entry = new LogEntry(
-                ++offset, 0, TrailHeaders.write(trail, KanbanCodec.JSON), "after." + service, "default.1", body);
+                ++offset, 0, TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), "after." + service, "default.1", body);
         followed.add(LoggedKanban.of(entry), Position.of(entry), true);
     }
 }

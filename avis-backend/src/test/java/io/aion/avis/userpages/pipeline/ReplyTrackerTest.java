@@ -11,7 +11,7 @@ import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.parser.ServicesParser;
-import io.aion.topology.FinishedKey;
+import io.aion.topology.OutputRoutingKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
@@ -71,11 +71,11 @@ class ReplyTrackerTest {
 
     private static LoggedKanban output(String id, String parent, String service, String key) {
         LogEntry entry = new LogEntry(0, 0, new AMQP.BasicProperties(), "", "", new byte[0]);
-        return new LoggedKanban(trail(id, parent), service, new FinishedKey(key, 1, ""), entry);
+        return new LoggedKanban(trail(id, parent), service, new OutputRoutingKey(key, 1, ""), entry);
     }
 
     private static LoggedKanban receipt(String parent, String service) {
-        return new LoggedKanban(trail("none", parent), service, new FinishedKey("", 1, ""), null);
+        return new LoggedKanban(trail("none", parent), service, new OutputRoutingKey("", 1, ""), null);
     }
 
     private static Trail trail(String id, String parent) {

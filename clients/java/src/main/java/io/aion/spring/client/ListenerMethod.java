@@ -144,7 +144,7 @@ final class ListenerMethod implements Handler {
             }
             List<Kanban> outputs = toOutputs(result);
             // Throws if an output is invalid.
-            outputs.forEach(new KanbanOutputs(settings)::checked);
+            outputs.forEach(new KanbanOutputs(settings)::validate);
             currentCall.set(new ConvertedResult(result, outputs));
         }
         return result;

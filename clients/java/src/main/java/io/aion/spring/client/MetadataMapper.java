@@ -55,7 +55,7 @@ final class MetadataMapper {
             return jackson.get().read(toJson(metadata), type);
         } catch (GiveUp e) {
             // Some languages write an integer as 5.0, which Jackson rejects for an int. Retry with 5 instead of 5.0.
-            return jackson.get().read(toJson(JsonValues.replace(metadata, MetadataMapper::toLongIfWhole)), type);
+            return jackson.get().read(toJson(JsonValues.mapLeaves(metadata, MetadataMapper::toLongIfWhole)), type);
         }
     }
 
@@ -81,7 +81,7 @@ final class MetadataMapper {
 
     @SuppressWarnings("unchecked") // the keys of a JSON object are strings
     private Map<String, @Nullable Object> toMetadata(Object output) {
-        if (JsonValues.replace(output, this::toJsonValue) instanceof Map<?, ?> members) {
+        if (JsonValues.mapLeaves(output, this::toJsonValue) instanceof Map<?, ?> members) {
             return (Map<String, @Nullable Object>) members;
         }
         throw new KanbanRefused("a " + output.getClass().getName() + " is not a JSON object; put it into a record");
@@ -93,7 +93,7 @@ final class MetadataMapper {
         }
         JacksonAdapter mapper = jackson.get();
         try {
-            return JsonValues.replace(mapper.write(value), MetadataMapper::keepPrecision);
+            return JsonValues.mapLeaves(mapper.write(value), MetadataMapper::keepPrecision);
         } catch (RuntimeException e) {
             throw new KanbanRefused("Jackson can't write a " + value.getClass().getName() + ": " + e.getMessage());
         }

@@ -84,7 +84,7 @@ final class MicroserviceLifecycle implements SmartLifecycle {
     }
 
     private void awaitClose() {
-        Threads.untilInterrupted(client::await);
+        Threads.runUntilInterrupted(client::await);
     }
 
     @Override

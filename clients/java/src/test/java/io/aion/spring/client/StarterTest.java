@@ -71,12 +71,12 @@ class StarterTest {
         channel = Objects.requireNonNull(connection.createChannel());
         channel.queueDeclare(
                 QUEUE, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
-        channel.exchangeDeclare(Names.after("watch"), "topic", true);
+        channel.exchangeDeclare(Names.afterExchange("watch"), "topic", true);
         channel.exchangeDeclare(Names.DEAD, "fanout", true);
         for (String queue : List.of("out", "dead")) {
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
         }
-        channel.queueBind("out", Names.after("watch"), "#");
+        channel.queueBind("out", Names.afterExchange("watch"), "#");
         channel.queueBind("dead", Names.DEAD, "");
     }
 
@@ -95,7 +95,7 @@ class StarterTest {
             GetResponse second = out("out");
             assertThat(first.getEnvelope().getRoutingKey()).isEqualTo("default.1");
             assertThat(second.getEnvelope().getRoutingKey()).isEqualTo("alert.1");
-            assertThat(second.getProps().getMessageId()).isEqualTo(KanbanId.derived("k2", "watch", 1, 0));
+            assertThat(second.getProps().getMessageId()).isEqualTo(KanbanId.derive("k2", "watch", 1, 0));
             assertThat(KanbanCodec.fromJson(second.getBody()).metadata())
                     .containsEntry("load", 0.93)
                     .containsEntry("about", "k2");
@@ -319,7 +319,7 @@ class StarterTest {
 
     private void put(String id, double load) throws Exception {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
-                .contentType(KanbanCodec.JSON)
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .messageId(id)
                 .deliveryMode(2)
                 .build();

@@ -32,7 +32,7 @@ public final class ObjectNames {
 
     /** Returns the name of an instance's Deployment, container and host. */
     public static String instance(String service, int number) {
-        return Names.instance(service, number);
+        return Names.instanceName(service, number);
     }
 
     /** Returns the name of the Job for one run. */

@@ -50,8 +50,8 @@ final class Confirms {
         // oversized body.
         settle(
                 member.outbox.park(delivery.properties(), delivery.body(), reason),
-                delivery::handled,
-                _ -> delivery.park(reason));
+                delivery::acknowledge,
+                _ -> delivery.deadLetter(reason));
     }
 
     /** Runs the group's queued tasks until all confirms have arrived, for at most 2 s. Called when the group stops. */

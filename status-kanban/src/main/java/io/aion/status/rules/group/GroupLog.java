@@ -4,7 +4,7 @@ import io.aion.kanban.Trail;
 import io.aion.log.GzippedBody;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Receipt;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
@@ -44,7 +44,7 @@ final class GroupLog implements AutoCloseable {
     final LogRetries retries;
     private final KanbanSender sender;
     private final Clock clock;
-    private final Map<Instance, List<LogBatch.Copy>> copies = new LinkedHashMap<>();
+    private final Map<Instance, List<LogBatch.KanbanCopy>> copies = new LinkedHashMap<>();
     private final Map<Instance, List<Trail>> receipts = new LinkedHashMap<>();
     private final Deque<CompletableFuture<Void>> confirms = new ArrayDeque<>();
     private int entries;
@@ -63,9 +63,9 @@ final class GroupLog implements AutoCloseable {
      * @param unbatched whether to publish it as a normal message instead of in a batch, so that users can bind their
      *     own queues to it. Allowed only if none of AION's queues would receive the message
      */
-    void copy(Instance instance, LogBatch.Copy copy, boolean unbatched) {
+    void copy(Instance instance, LogBatch.KanbanCopy copy, boolean unbatched) {
         if (unbatched) {
-            Target target = new Target(Names.after(instance.service()), copy.routingKey());
+            PublishTarget target = new PublishTarget(Names.afterExchange(instance.service()), copy.routingKey());
             send(instance, copy.body().length, to -> to.send(target, copy.body(), copy.trail()));
             return;
         }
@@ -143,7 +143,7 @@ final class GroupLog implements AutoCloseable {
 
     private void sendNotice(Instance from, String key, String type, byte[] body) {
         boolean compress = GzippedBody.isCompressible(body);
-        Target target = new Target(Names.after(from.service()), key);
+        PublishTarget target = new PublishTarget(Names.afterExchange(from.service()), key);
         String sentType = compress ? type + GzippedBody.SUFFIX : type;
         byte[] sent = compress ? GzippedBody.pack(body) : body;
         send(from, sent.length, to -> to.sendNotice(target, from.service(), from.number(), sentType, sent));

@@ -402,7 +402,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     }
 
     @Override
-    public void copy(LogBatch.Copy copy, boolean ends) {
+    public void copy(LogBatch.KanbanCopy copy, boolean ends) {
         log.copy(definition.instance(), copy, ends);
     }
 

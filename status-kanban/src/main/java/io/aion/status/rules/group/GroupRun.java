@@ -1,7 +1,7 @@
 package io.aion.status.rules.group;
 
 import io.aion.catalog.Trait;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.receiving.QueueDelivery;
@@ -294,7 +294,7 @@ final class GroupRun implements AutoCloseable {
         Kanban kanban;
         try {
             kanban = delivery.kanban();
-        } catch (BadKanban e) {
+        } catch (InvalidKanbanException e) {
             confirms.park(member, delivery, e.reason());
             return;
         }
@@ -313,18 +313,18 @@ final class GroupRun implements AutoCloseable {
         if (usesStore) {
             freeAtCommit.addAll(freeTasks);
         } else {
-            delivery.whenAcknowledged(() -> freeTasks.forEach(Runnable::run));
+            delivery.setAfterAck(() -> freeTasks.forEach(Runnable::run));
         }
-        if (usesStore && !delivery.named()) {
+        if (usesStore && !delivery.hasMessageId()) {
             // Acknowledge immediately, because a kanban without an ID would be counted twice if it were redelivered.
             commit();
-            delivery.handled();
+            delivery.acknowledge();
         } else if (!usesStore && newOutputs() > 0) {
             sendUnstored(member, delivery);
         } else if (delivery.batchIndex() < 0) {
-            unacked.add(delivery::handled, delivery.size());
+            unacked.add(delivery::acknowledge, delivery.size());
         } else {
-            unacked.addBatched(delivery.release(), delivery.batchIndex() == 0);
+            unacked.addBatched(delivery.releaseAndDeferAck(), delivery.batchIndex() == 0);
         }
     }
 
@@ -342,9 +342,9 @@ final class GroupRun implements AutoCloseable {
         CompletableFuture<Void> confirmed = CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
         Consumer<String> giveUp = reason -> {
             member.journal.forget(delivery.trail().id());
-            delivery.park("its output was refused: " + reason);
+            delivery.deadLetter("its output was refused: " + reason);
         };
-        unacked.add(() -> confirms.settle(confirmed, delivery::handled, giveUp), delivery.size());
+        unacked.add(() -> confirms.settle(confirmed, delivery::acknowledge, giveUp), delivery.size());
         commitWithin(COMMIT_SOON);
     }
 

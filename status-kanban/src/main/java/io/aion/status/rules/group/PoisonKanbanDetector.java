@@ -42,7 +42,7 @@ final class PoisonKanbanDetector {
      * group requeues kanban. If the queue keeps no count (0), every redelivery is suspicious.
      */
     boolean isSuspect(QueueDelivery delivery) {
-        return enabled && delivery.repeated() && earlierDeliveries(delivery) != 1;
+        return enabled && delivery.isRedelivered() && earlierDeliveries(delivery) != 1;
     }
 
     /** Records the start of an attempt on a suspect. Returns {@code false} if it has no attempts left. */
@@ -95,7 +95,7 @@ final class PoisonKanbanDetector {
 
     /** Returns the kanban's ID, or a hash of its body if the sender set none. */
     private static String idOf(QueueDelivery delivery) {
-        return delivery.named()
+        return delivery.hasMessageId()
                 ? delivery.trail().id()
                 : UUID.nameUUIDFromBytes(delivery.body()).toString();
     }

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks RabbitMQ directly whether a queue is empty, because the counts in the live status are several seconds old. */
-public final class QueueProber implements ChannelRecovery.User, AutoCloseable {
+public final class QueueProber implements ChannelRecovery.ChannelUser, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueProber.class);
 
@@ -63,7 +63,7 @@ public final class QueueProber implements ChannelRecovery.User, AutoCloseable {
                             .isPresent();
         } catch (IOException | ShutdownSignalException e) {
             LOG.debug("the depth of {} is unknown: {}", queue, BrokerConnection.describe(e));
-            BrokerConnection.abort(current);
+            BrokerConnection.abortChannel(current);
             return false;
         } finally {
             recordLatency(start);
@@ -108,7 +108,7 @@ public final class QueueProber implements ChannelRecovery.User, AutoCloseable {
             return Probe.UNKNOWN;
         } finally {
             if (temporary != null) {
-                BrokerConnection.abort(temporary);
+                BrokerConnection.abortChannel(temporary);
             }
             recordLatency(start);
         }
@@ -124,7 +124,7 @@ public final class QueueProber implements ChannelRecovery.User, AutoCloseable {
     }
 
     @Override
-    public boolean use(Channel newChannel, long epoch) throws InterruptedException {
+    public boolean useChannel(Channel newChannel, long epoch) throws InterruptedException {
         CountDownLatch lost = new CountDownLatch(1);
         newChannel.addShutdownListener(_ -> lost.countDown());
         if (channel instanceof Channel old && !old.getConnection().isOpen()) {
@@ -137,7 +137,7 @@ public final class QueueProber implements ChannelRecovery.User, AutoCloseable {
     }
 
     @Override
-    public void unusable(String reason) {
+    public void onChannelFailure(String reason) {
         LOG.debug("no channel to ask for the depths of queues: {}", reason);
     }
 

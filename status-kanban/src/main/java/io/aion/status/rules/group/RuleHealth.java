@@ -113,7 +113,7 @@ final class RuleHealth {
         if (outbox.next.oldestAge() > REPORT_AFTER) {
             return trouble(
                     RuleTrouble.Cause.NEXT_FULL,
-                    StuckQueue.NEXT_FULL + "; see: aionctl explain "
+                    StuckQueue.NEXT_QUEUE_FULL + "; see: aionctl explain "
                             + definition.instance().service());
         }
         // An alarm that has never accepted a kanban is reported at its first rejection.

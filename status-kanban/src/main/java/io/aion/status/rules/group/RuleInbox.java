@@ -63,7 +63,7 @@ final class RuleInbox implements AutoCloseable {
                 .withRemembered(0)
                 .withMaxPrefetch(PREFETCH)
                 .withStopWait(Duration.ZERO);
-        KanbanReader.Deferring consumer = this::add;
+        KanbanReader.DeferringConsumer consumer = this::add;
         reader = KanbanReader.open(
                 context.connections().receiving, null, definition.queue(), settings, consumer, context.clock());
     }
@@ -130,9 +130,9 @@ final class RuleInbox implements AutoCloseable {
         return waiting.isEmpty() && (isReading() ? !isDrained() : Uptime.millis() - openedAt < SUBSCRIBE_TIMEOUT);
     }
 
-    /** Sends a kanban to the dead-letter queue; see {@link KanbanReader#park}. */
+    /** Sends a kanban to the dead-letter queue; see {@link KanbanReader#deadLetter}. */
     CompletableFuture<Void> park(Trail trail, byte[] body, String reason) {
-        return reader.park(TrailHeaders.write(trail, KanbanCodec.JSON), body, reason);
+        return reader.deadLetter(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, reason);
     }
 
     /** Records that RabbitMQ may be delivering kanban right now. */
@@ -148,7 +148,7 @@ final class RuleInbox implements AutoCloseable {
         waiting.clear();
         // Unblock the reader if it is waiting in add().
         capacity.release(DECODED_BYTES);
-        reader.leave();
+        reader.closeAndAwaitRequeue();
     }
 
     private void add(QueueDelivery delivery) {

@@ -8,7 +8,7 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.KanbanLogLine;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.messaging.sending.OutputSender;
@@ -97,29 +97,29 @@ final class RuleOutbox implements AutoCloseable {
             case NEXT ->
                 next.add(
                         body.length,
-                        to -> to.send(Target.after(instance.service(), key, instance.number()), body, trail)
+                        to -> to.send(PublishTarget.onAfterExchange(instance.service(), key, instance.number()), body, trail)
                                 .logged());
             case OWN_QUEUE ->
                 ownQueue.add(
                         body.length,
-                        to -> to.sender().send(Target.before(instance.service(), instance.number()), body, trail));
-            case DEAD -> park(TrailHeaders.write(trail, KanbanCodec.JSON), body, output.reason());
+                        to -> to.sender().send(PublishTarget.forInstance(instance.service(), instance.number()), body, trail));
+            case DEAD -> park(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, output.reason());
         };
     }
 
     /** Sends a message to the dead-letter queue, from where an operator can resend it to this instance's queue. */
     CompletableFuture<Void> park(AMQP.BasicProperties properties, byte[] body, String reason) {
-        KanbanLogLine.about(LOG.atWarn(), properties)
+        KanbanLogLine.withIds(LOG.atWarn(), properties)
                 .log(
                         "kanban {} of flow {} from {} is given up: {}",
                         properties.getMessageId(),
                         properties.getCorrelationId(),
                         queue,
                         reason);
-        DeadHeaders.Dead details =
-                new DeadHeaders.Dead(reason, queue, instance.service(), instance.number(), clock.instant());
+        DeadHeaders.FailureInfo details =
+                new DeadHeaders.FailureInfo(reason, queue, instance.service(), instance.number(), clock.instant());
         return dead.add(
-                body.length, to -> to.sender().forward(Target.dead(queue), DeadHeaders.of(properties, details), body));
+                body.length, to -> to.sender().forward(PublishTarget.forDeadLetters(queue), DeadHeaders.toDeadLetterProperties(properties, details), body));
     }
 
     int unconfirmed() {

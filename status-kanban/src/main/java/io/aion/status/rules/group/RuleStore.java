@@ -291,6 +291,6 @@ public final class RuleStore {
     }
 
     private String key(Instance instance) {
-        return prefix + Names.instance(instance.service(), instance.number());
+        return prefix + Names.instanceName(instance.service(), instance.number());
     }
 }

@@ -37,7 +37,7 @@ final class FlowIds {
         String content = output.key() + '\n' + output.time() + sorted(output.metadata());
         // Raise the ordinal until the ID differs from all recent ones.
         for (int ordinal = 0; ; ordinal++) {
-            UUID hash = UUID.fromString(KanbanId.derived(content, seed, 0, ordinal));
+            UUID hash = UUID.fromString(KanbanId.derive(content, seed, 0, ordinal));
             // 48 bits of time, version 7, and bits of the hash in place of the random ones.
             long high = (output.time() << 16) | 0x7000L | (hash.getMostSignificantBits() & 0x0FFFL);
             String id = new UUID(high, hash.getLeastSignificantBits()).toString();

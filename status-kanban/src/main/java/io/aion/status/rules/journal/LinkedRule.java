@@ -2,7 +2,7 @@ package io.aion.status.rules.journal;
 
 import io.aion.cache.Payloads;
 import io.aion.catalog.Trait;
-import io.aion.kanban.BadKanban;
+import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
@@ -10,7 +10,7 @@ import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.LogBatch;
-import io.aion.messaging.message.Target;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.rules.Output;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleInput;
@@ -97,10 +97,10 @@ public final class LinkedRule {
          *
          * @param ends whether no rule receives the output
          */
-        void copy(LogBatch.Copy copy, boolean ends);
+        void copy(LogBatch.KanbanCopy copy, boolean ends);
     }
 
-    private record EncodedOutput(Kanban kanban, long time, LogBatch.Copy copy) {}
+    private record EncodedOutput(Kanban kanban, long time, LogBatch.KanbanCopy copy) {}
 
     private final RuleDefinition definition;
     private final Instance instance;
@@ -234,7 +234,7 @@ public final class LinkedRule {
         } catch (RuleRefusalException e) {
             journal.apply(e.stateChange());
             return refuse(e.reason());
-        } catch (BadKanban | KanbanRefused e) {
+        } catch (InvalidKanbanException | KanbanRefused e) {
             return refuse("its output can't be sent: " + e.getMessage());
         } catch (RuntimeException | StackOverflowError e) {
             // Otherwise the kanban would be redelivered forever and block the whole group.
@@ -291,7 +291,7 @@ public final class LinkedRule {
     private Optional<EncodedOutput> encodeOrPark(Output output, Trail trail) {
         try {
             return Optional.of(encode(output, trail));
-        } catch (BadKanban | KanbanRefused e) {
+        } catch (InvalidKanbanException | KanbanRefused e) {
             journal.add(
                     SmallFields.of(output.metadata()),
                     trail,
@@ -311,12 +311,12 @@ public final class LinkedRule {
      */
     private EncodedOutput encode(Output output, Trail trail) {
         Kanban kanban = output.kanban().withProcessNumber(instance.number());
-        String key = Target.after(instance.service(), output.key(), instance.number())
+        String key = PublishTarget.onAfterExchange(instance.service(), output.key(), instance.number())
                 .routingKey();
         return new EncodedOutput(
                 kanban,
                 output.time(),
-                new LogBatch.Copy(key, trail.withSent(host.micros()), KanbanCodec.toJson(kanban, KanbanLimits.GRPC)));
+                new LogBatch.KanbanCopy(key, trail.withSent(host.micros()), KanbanCodec.toJson(kanban, KanbanLimits.GRPC)));
     }
 
     /** Passes an output to its targets in the group, or else stores it in the journal to be sent to RabbitMQ. */
@@ -334,7 +334,7 @@ public final class LinkedRule {
 
     private Trail childTrail(Trail parent, int ordinal, long entered) {
         return new Trail(
-                KanbanId.derived(parent.id(), journal.name, instance.number(), ordinal),
+                KanbanId.derive(parent.id(), journal.name, instance.number(), ordinal),
                 parent.flow(),
                 List.of(parent.id()),
                 instance.service(),

@@ -144,7 +144,7 @@ public final class RuleJournal {
                 UnsentOutput output = StoredValues.output(0, value, new Instance("", 0));
                 if (erasure.covers(
                         output.kanban().metadata(),
-                        KanbanId.time(output.trail().flow()).orElse(0))) {
+                        KanbanId.timestampMillis(output.trail().flow()).orElse(0))) {
                     removed.add(field);
                 }
             }

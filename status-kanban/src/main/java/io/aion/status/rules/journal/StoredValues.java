@@ -109,7 +109,7 @@ public final class StoredValues {
     }
 
     static Kanban read(byte[] json) {
-        return KanbanCodec.decode(KanbanCodec.JSON, json, LIMITS).kanban();
+        return KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, json, LIMITS).kanban();
     }
 
     private static Object get(Map<String, @Nullable Object> fields, String name) {

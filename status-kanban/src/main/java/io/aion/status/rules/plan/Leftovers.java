@@ -65,11 +65,11 @@ public final class Leftovers {
     }
 
     /**
-     * Records that new kanban may wait in {@link Names#HELD} while the service broker changes a route between
+     * Records that new kanban may wait in {@link Names#HOLD_QUEUE} while the service broker changes a route between
      * microservices.
      */
     public void expectHold() {
-        detours.put(Names.HELD, ANY);
+        detours.put(Names.HOLD_QUEUE, ANY);
     }
 
     /** Returns the latest revision, including the renames of all earlier ones. */

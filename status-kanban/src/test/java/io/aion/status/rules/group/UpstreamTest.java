@@ -64,7 +64,7 @@ class UpstreamTest {
             RuleDefinition downstream = rule("long");
 
             try (var _ = new RuleGroup(List.of(rule("short")), context)) {
-                wires.put("short", Kanban.of(Map.of("n", 1)), Trail.first(KanbanId.first(clock), "test", 1, 1));
+                wires.put("short", Kanban.of(Map.of("n", 1)), Trail.first(KanbanId.newFlowId(clock), "test", 1, 1));
                 await().until(() -> upstream.hasPendingWindow(downstream, 0, Long.MAX_VALUE));
             }
 

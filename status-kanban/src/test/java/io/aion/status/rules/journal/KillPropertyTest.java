@@ -108,7 +108,7 @@ class KillPropertyTest {
         long time = START;
         for (int i = 0; i < 200; i++) {
             time += 100L * random.nextInt(random.nextInt(10) == 0 ? 50 : 5);
-            String id = KanbanId.first(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
+            String id = KanbanId.newFlowId(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
             Number value = random.nextBoolean() ? (Number) random.nextInt(10) : (Number) (random.nextInt(100) / 10.0);
             readings.add(
                     new Message(Kanban.of(Map.of("m", random.nextInt(3), "v", value)), Trail.first(id, "s", 1, 0)));
@@ -121,7 +121,7 @@ class KillPropertyTest {
 
     private record Message(Kanban kanban, Trail trail) {
         long time() {
-            return KanbanId.time(trail.flow()).orElseThrow();
+            return KanbanId.timestampMillis(trail.flow()).orElseThrow();
         }
     }
 
@@ -250,6 +250,6 @@ class KillPropertyTest {
         public void receipt(Trail trail) {}
 
         @Override
-        public void copy(LogBatch.Copy copy, boolean ends) {}
+        public void copy(LogBatch.KanbanCopy copy, boolean ends) {}
     }
 }

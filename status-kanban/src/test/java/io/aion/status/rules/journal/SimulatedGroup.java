@@ -157,5 +157,5 @@ final class SimulatedGroup implements LinkedRule.Host {
     public void receipt(Trail trail) {}
 
     @Override
-    public void copy(LogBatch.Copy copy, boolean ends) {}
+    public void copy(LogBatch.KanbanCopy copy, boolean ends) {}
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param action {@link #SENT_AGAIN} or {@link #DROPPED}, used as the record's connection key
  * @param instance the instance that failed on the kanban; its service name is empty for an unrouted kanban
  */
-public record ByHand(String action, Names.Instance instance) {
+public record ManualAction(String action, Names.Instance instance) {
 
     /** The sender name of all manual actions in the log. It is not a valid microservice name. */
     public static final String SERVICE = "(by hand)";
@@ -30,8 +30,8 @@ public record ByHand(String action, Names.Instance instance) {
      */
     public static final String REPLAYED = "replayed";
 
-    private static final String GIVEN_UP_BY = "givenUpBy";
-    private static final String NUMBER = "number";
+    private static final String FAILED_SERVICE_KEY = "givenUpBy";
+    private static final String INSTANCE_NUMBER_KEY = "number";
 
     /**
      * Returns whether a logged kanban records an operator's action. A new kanban that an operator sends has no parent,
@@ -42,18 +42,18 @@ public record ByHand(String action, Names.Instance instance) {
     }
 
     /** Reads a record from its connection key and metadata. */
-    public static ByHand read(String key, Map<String, ? extends @Nullable Object> metadata) {
-        String service = metadata.get(GIVEN_UP_BY) instanceof String name ? name : "";
-        int number = metadata.get(NUMBER) instanceof Number given ? given.intValue() : 0;
-        return new ByHand(key, new Names.Instance(service, number));
+    public static ManualAction read(String connectionKey, Map<String, ? extends @Nullable Object> metadata) {
+        String service = metadata.get(FAILED_SERVICE_KEY) instanceof String name ? name : "";
+        int number = metadata.get(INSTANCE_NUMBER_KEY) instanceof Number value ? value.intValue() : 0;
+        return new ManualAction(connectionKey, new Names.Instance(service, number));
     }
 
     /** Returns the body of the record. */
-    public Kanban kanban() {
+    public Kanban toKanban() {
         Map<String, Object> metadata = new TreeMap<>();
         if (!instance.service().isEmpty()) {
-            metadata.put(GIVEN_UP_BY, instance.service());
-            metadata.put(NUMBER, instance.number());
+            metadata.put(FAILED_SERVICE_KEY, instance.service());
+            metadata.put(INSTANCE_NUMBER_KEY, instance.number());
         }
         return Kanban.of(metadata).withConnectionKey(action);
     }

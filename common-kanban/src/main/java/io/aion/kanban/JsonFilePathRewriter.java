@@ -12,7 +12,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /** Replaces the file paths in a kanban's JSON. It copies token by token, which preserves unknown members. */
-final class JsonPaths {
+final class JsonFilePathRewriter {
 
     private static final JsonFactory FACTORY = new JsonFactory();
 
@@ -20,10 +20,10 @@ final class JsonPaths {
     private static final String FILE_LIST = "fileList";
     private static final String METADATA = "metadata";
 
-    private JsonPaths() {}
+    private JsonFilePathRewriter() {}
 
     /** Implements {@link KanbanCodec#withPaths} for JSON. */
-    static byte[] replace(byte[] json, String dataPath, List<String> fileList, Map<String, ?> metadata) {
+    static byte[] replacePaths(byte[] json, String dataPath, List<String> fileList, Map<String, ?> metadataReplacements) {
         ByteCollector bytes = new ByteCollector();
         try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), json);
                 JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
@@ -39,7 +39,7 @@ final class JsonPaths {
                     in.skipChildren();
                 } else if (name.equals(METADATA) && token == JsonToken.START_OBJECT) {
                     out.writeName(name);
-                    copyObject(in, out, metadata);
+                    copyObject(in, out, metadataReplacements);
                 } else {
                     out.writeName(name);
                     out.copyCurrentStructureExact(in);
@@ -51,17 +51,17 @@ final class JsonPaths {
     }
 
     /** Copies an object, replacing the values of the given members where they exist. */
-    private static void copyObject(JsonParser in, JsonGenerator out, Map<String, ?> replaced) {
+    private static void copyObject(JsonParser in, JsonGenerator out, Map<String, ?> replacements) {
         out.writeStartObject();
         for (String name = in.nextName(); name != null; name = in.nextName()) {
             in.nextToken();
             out.writeName(name);
-            @Nullable Object value = replaced.get(name);
+            @Nullable Object value = replacements.get(name);
             if (value == null) {
                 out.copyCurrentStructureExact(in);
             } else {
                 in.skipChildren();
-                KanbanJsonWriter.value(out, name, value);
+                KanbanJsonWriter.writeValue(out, name, value);
             }
         }
         out.writeEndObject();

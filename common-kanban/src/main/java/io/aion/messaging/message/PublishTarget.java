@@ -15,23 +15,23 @@ import java.nio.charset.StandardCharsets;
  * @param exchange empty for RabbitMQ's default exchange, whose routing keys are queue names
  * @param routingKey at most 255 bytes, AMQP's limit
  */
-public record Target(String exchange, String routingKey) {
+public record PublishTarget(String exchange, String routingKey) {
 
-    private static final int MAX_BYTES = 255;
+    private static final int MAX_NAME_BYTES = 255;
 
-    public Target {
-        check("exchange", exchange);
-        check("routing key", routingKey);
+    public PublishTarget {
+        checkLength("exchange", exchange);
+        checkLength("routing key", routingKey);
     }
 
     /** Returns the target of an output that is routed by its connection key. */
-    public static Target after(String service, String connectionKey, int number) {
-        return new Target(Names.after(service), Names.afterKey(connectionKey, number));
+    public static PublishTarget onAfterExchange(String service, String connectionKey, int instanceNumber) {
+        return new PublishTarget(Names.afterExchange(service), Names.afterKey(connectionKey, instanceNumber));
     }
 
     /** Returns the target of an output for another device, which bypasses the routes of its connection key. */
-    public static Target after(String service, String connectionKey, int number, String device) {
-        return new Target(Names.after(service), Names.afterKey(connectionKey, number, device));
+    public static PublishTarget onAfterExchange(String service, String connectionKey, int instanceNumber, String device) {
+        return new PublishTarget(Names.afterExchange(service), Names.afterKey(connectionKey, instanceNumber, device));
     }
 
     /**
@@ -41,36 +41,36 @@ public record Target(String exchange, String routingKey) {
      * @param exchange the microservice's output exchange
      * @param ownDevice this device's name. If it is empty, every name means another device
      */
-    public static Target finished(String exchange, Kanban kanban, String ownDevice) {
+    public static PublishTarget forOutput(String exchange, Kanban kanban, String ownDevice) {
         String key = kanban.routingConnectionKey();
         String device = kanban.nextDeviceName();
-        boolean local = device.isEmpty() || device.equals(ownDevice);
-        return new Target(
+        boolean isLocal = device.isEmpty() || device.equals(ownDevice);
+        return new PublishTarget(
                 exchange,
-                local
+                isLocal
                         ? Names.afterKey(key, kanban.processNumber())
                         : Names.afterKey(key, kanban.processNumber(), device));
     }
 
     /** Returns the target for sending directly to an instance of a microservice. */
-    public static Target before(String service, int number) {
-        return new Target(Names.before(service), Names.directKey(number));
+    public static PublishTarget forInstance(String service, int instanceNumber) {
+        return new PublishTarget(Names.beforeExchange(service), Names.directKey(instanceNumber));
     }
 
     /** Returns the target for a named queue. */
-    public static Target queue(String name) {
-        return new Target("", name);
+    public static PublishTarget forQueue(String name) {
+        return new PublishTarget("", name);
     }
 
     /** Returns the target for dead letters from the given queue. */
-    public static Target dead(String queue) {
-        return new Target(Names.DEAD, queue);
+    public static PublishTarget forDeadLetters(String queue) {
+        return new PublishTarget(Names.DEAD, queue);
     }
 
-    private static void check(String what, String value) {
+    private static void checkLength(String subject, String value) {
         // A char takes at most three bytes in UTF-8, so a short value need not be encoded.
-        if (value.length() * 3 > MAX_BYTES && value.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
-            throw new KanbanRefused("the " + what + " '" + value.substring(0, 40) + "...' has more than " + MAX_BYTES
+        if (value.length() * 3 > MAX_NAME_BYTES && value.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
+            throw new KanbanRefused("the " + subject + " '" + value.substring(0, 40) + "...' has more than " + MAX_NAME_BYTES
                     + " bytes, AMQP's limit; use a shorter connection key or name");
         }
     }

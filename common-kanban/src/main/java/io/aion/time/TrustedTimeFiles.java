@@ -9,41 +9,41 @@ import java.time.Instant;
 
 /**
  * Provides a trusted time for deleting old files. A clock that is wrongly far ahead would make all files look old.
- * {@link Dates} detects such a clock only in a long-running program, so this class serves programs that run briefly.
+ * {@link TrustedClock} detects such a clock only in a long-running program, so this class serves programs that run briefly.
  *
  * <p>The time comes from the timestamps of two files. AION's service data-sweeper updates one every 10 minutes. In case
  * that service is not running, each cleanup also leaves an empty marker file in the folder that it cleans. The clients
  * in all languages follow the test cases in {@code clients/conformance/ages.json}.
  */
-public final class DateFile {
+public final class TrustedTimeFiles {
 
-    private static final String MARKER = ".looked";
+    private static final String MARKER_FILE_NAME = ".looked";
 
-    private DateFile() {}
+    private TrustedTimeFiles() {}
 
     /**
      * Returns the data-sweeper's timestamp file.
      *
-     * @param data the folder {@code AION_HOME/Data}
+     * @param dataFolder the folder {@code AION_HOME/Data}
      */
-    public static Path in(Path data) {
-        return data.resolve(".sweeper/date");
+    public static Path sweeperFile(Path dataFolder) {
+        return dataFolder.resolve(".sweeper/date");
     }
 
     /**
      * Returns the later of the data-sweeper's timestamp and the marker's timestamp, and renews the marker. A marker
      * younger than 6 hours is neither used nor renewed, because a wrong clock may have written it.
      *
-     * @param data the folder {@code AION_HOME/Data}
+     * @param dataFolder the folder {@code AION_HOME/Data}
      * @param folder the folder being cleaned, which holds the marker
      * @param now the wall-clock time
      * @return the trusted time, or the epoch if no time is known
      */
-    public static Instant believed(Path data, Path folder, Instant now) {
-        Path marker = folder.resolve(MARKER);
-        Instant sweeperTime = modifiedTime(in(data), now);
+    public static Instant trustedTime(Path dataFolder, Path folder, Instant now) {
+        Path marker = folder.resolve(MARKER_FILE_NAME);
+        Instant sweeperTime = modifiedTime(sweeperFile(dataFolder), now);
         Instant markerTime = modifiedTime(marker, now);
-        if (Duration.between(markerTime, now).compareTo(Dates.DOUBT) < 0) {
+        if (Duration.between(markerTime, now).compareTo(TrustedClock.JUMP_GRACE_PERIOD) < 0) {
             return sweeperTime;
         }
         touch(marker, now);
@@ -54,11 +54,11 @@ public final class DateFile {
      * Deletes the marker after a boot with an unset clock. Otherwise the files written in "1970" would count as old as
      * soon as the clock is set.
      *
-     * @param folder see {@link #believed}
+     * @param folder see {@link #trustedTime}
      */
-    public static void forget(Path folder) {
+    public static void deleteMarker(Path folder) {
         try {
-            Files.deleteIfExists(folder.resolve(MARKER));
+            Files.deleteIfExists(folder.resolve(MARKER_FILE_NAME));
         } catch (IOException e) {
             // If the marker cannot be deleted, neither can the other files.
         }
@@ -70,8 +70,8 @@ public final class DateFile {
      */
     private static Instant modifiedTime(Path file, Instant now) {
         try {
-            Instant date = Files.getLastModifiedTime(file).toInstant();
-            return date.isAfter(now) ? Instant.EPOCH : date;
+            Instant modified = Files.getLastModifiedTime(file).toInstant();
+            return modified.isAfter(now) ? Instant.EPOCH : modified;
         } catch (IOException e) {
             return Instant.EPOCH;
         }

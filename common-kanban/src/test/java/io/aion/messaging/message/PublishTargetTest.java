@@ -7,7 +7,7 @@ import io.aion.kanban.Kanban;
 import io.aion.messaging.KanbanRefused;
 import org.junit.jupiter.api.Test;
 
-class TargetTest {
+class PublishTargetTest {
 
     private static final Kanban KANBAN = Kanban.empty().withProcessNumber(2);
 
@@ -18,9 +18,9 @@ class TargetTest {
         assertThat(key("edge-2", "edge-1")).isEqualTo("default.2.device.edge-2");
         assertThat(key("edge-2", "")).isEqualTo("default.2.device.edge-2");
         assertThat(key("a.*#%b", "a")).isEqualTo("default.2.device.a%2E%2A%23%25b");
-        assertThat(Target.finished("after.a", KANBAN.withConnectionKey("x.y").withNextDeviceName("d"), "me"))
-                .isEqualTo(new Target("after.a", "x%2Ey.2.device.d"))
-                .isEqualTo(Target.after("a", "x.y", 2, "d"));
+        assertThat(PublishTarget.forOutput("after.a", KANBAN.withConnectionKey("x.y").withNextDeviceName("d"), "me"))
+                .isEqualTo(new PublishTarget("after.a", "x%2Ey.2.device.d"))
+                .isEqualTo(PublishTarget.onAfterExchange("a", "x.y", 2, "d"));
     }
 
     @Test
@@ -34,7 +34,7 @@ class TargetTest {
     }
 
     private static String key(String device, String own) {
-        return Target.finished("after.a", KANBAN.withNextDeviceName(device), own)
+        return PublishTarget.forOutput("after.a", KANBAN.withNextDeviceName(device), own)
                 .routingKey();
     }
 }

@@ -5,20 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TracedTest {
+class TracedRouteTest {
 
     @Test
     void aNameOfABridgeIsTheKeyThatSaysEverything() {
         for (String target : List.of("q", "my.queue", "a*b#c%d", "100%25", "größe")) {
             for (String host : List.of("", "/", "vision", "a.b")) {
-                Traced traced = new Traced("s.1", 12, target, host);
-                assertThat(Traced.read(traced.key())).contains(traced);
-                assertThat(traced.bridge().split("\\.")).hasSize(4);
-                assertThat(traced.key().split("\\.")).hasSize(host.isEmpty() ? 4 : 5);
+                TracedRoute traced = new TracedRoute("s.1", 12, target, host);
+                assertThat(TracedRoute.parse(traced.logRoutingKey())).contains(traced);
+                assertThat(traced.bridgeQueue().split("\\.")).hasSize(4);
+                assertThat(traced.logRoutingKey().split("\\.")).hasSize(host.isEmpty() ? 4 : 5);
             }
         }
-        assertThat(new Traced("a", 1, "q", "v").key()).isEqualTo("to.a.001.q.v");
-        assertThat(Traced.to("my.queue")).isEqualTo("to.*.*.my%2Equeue");
+        assertThat(new TracedRoute("a", 1, "q", "v").logRoutingKey()).isEqualTo("to.a.001.q.v");
+        assertThat(TracedRoute.bindingKeyFor("my.queue")).isEqualTo("to.*.*.my%2Equeue");
     }
 
     @Test
@@ -35,8 +35,8 @@ class TracedTest {
                 "to..001.q",
                 "before.a.001.q",
                 "default.1")) {
-            assertThat(Traced.read(key)).as(key).isEmpty();
+            assertThat(TracedRoute.parse(key)).as(key).isEmpty();
         }
-        assertThat(Traced.read("after.a", "to.a.001.q")).isEmpty();
+        assertThat(TracedRoute.parse("after.a", "to.a.001.q")).isEmpty();
     }
 }

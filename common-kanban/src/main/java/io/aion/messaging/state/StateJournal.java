@@ -27,19 +27,19 @@ import org.slf4j.LoggerFactory;
  * cut after one second. This class writes through {@code java.io}, because an interrupt would close a
  * {@code FileChannel} in the middle of a record. Not thread-safe.
  */
-public final class Journal {
+public final class StateJournal {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StateJournal.class);
 
     /** Syncs are delayed, because one per kanban would wear out flash and slow the handler down. */
-    private static final Executor DELAYED =
+    private static final Executor SYNC_EXECUTOR =
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, task -> Threads.start("flush", task));
     /** The journal is compacted when it has doubled and grown by this many more bytes. */
-    private static final int COMPACT_AFTER = 1 << 20;
+    private static final int COMPACTION_SLACK_BYTES = 1 << 20;
 
     private final Path folder;
     private final Path path;
-    private final AtomicBoolean unsynced = new AtomicBoolean();
+    private final AtomicBoolean hasUnsyncedRecords = new AtomicBoolean();
     /** The length in bytes of the complete records, which is where the next record starts. */
     private long size;
 
@@ -50,19 +50,19 @@ public final class Journal {
      *
      * @param folder created with the first record
      */
-    public Journal(Path folder) {
+    public StateJournal(Path folder) {
         this.folder = folder;
         path = folder.resolve("journal");
     }
 
     /** Syncs all appended records to disk. Any thread may call this. */
     public void sync() {
-        if (unsynced.getAndSet(false)) {
+        if (hasUnsyncedRecords.getAndSet(false)) {
             try (FileChannel file = FileChannel.open(path);
-                    FileChannel entry = FileChannel.open(folder)) {
+                    FileChannel directory = FileChannel.open(folder)) {
                 file.force(true);
                 // Also sync the directory, so that a new file's name survives a power cut.
-                entry.force(true);
+                directory.force(true);
             } catch (IOException e) {
                 LOG.warn("{} may not be on the disk: {}", path, e.toString());
             }
@@ -70,7 +70,7 @@ public final class Journal {
     }
 
     /** Applies all records up to the first incomplete one. If the file can't be read, no later {@link #append} succeeds. */
-    void read(Consumer<JournalRecord> apply) {
+    void replay(Consumer<JournalRecord> consumer) {
         if (!Files.exists(path)) {
             return;
         }
@@ -82,7 +82,7 @@ public final class Journal {
                     if (record.isEmpty()) {
                         break;
                     }
-                    apply.accept(record.get());
+                    consumer.accept(record.get());
                     size = end + 1L;
                 }
             }
@@ -96,7 +96,7 @@ public final class Journal {
 
     /** Appends a record completely or not at all. */
     void append(JournalRecord record) throws IOException {
-        byte[] line = line(record);
+        byte[] line = toLine(record);
         if (size == 0) {
             Files.createDirectories(folder);
         }
@@ -114,16 +114,16 @@ public final class Journal {
             }
         }
         size += line.length;
-        if (!unsynced.getAndSet(true)) {
-            DELAYED.execute(this::sync);
+        if (!hasUnsyncedRecords.getAndSet(true)) {
+            SYNC_EXECUTOR.execute(this::sync);
         }
     }
 
     /**
-     * Replaces the file with these records, if it exceeds twice its last compacted size plus {@link #COMPACT_AFTER}.
+     * Replaces the file with these records, if it exceeds twice its last compacted size plus {@link #COMPACTION_SLACK_BYTES}.
      */
-    void compact(Supplier<List<JournalRecord>> records) {
-        if (size <= 2 * compactedSize + COMPACT_AFTER) {
+    void compactIfDue(Supplier<List<JournalRecord>> records) {
+        if (size <= 2 * compactedSize + COMPACTION_SLACK_BYTES) {
             return;
         }
         Path temp = folder.resolve("journal.new");
@@ -131,7 +131,7 @@ public final class Journal {
             try (FileOutputStream file = new FileOutputStream(temp.toFile());
                     OutputStream out = new BufferedOutputStream(file)) {
                 for (JournalRecord record : records.get()) {
-                    out.write(line(record));
+                    out.write(toLine(record));
                 }
                 out.flush();
                 file.getFD().sync();
@@ -145,18 +145,18 @@ public final class Journal {
         compactedSize = size;
     }
 
-    private void truncateDamaged(byte[] rest) throws IOException {
+    private void truncateDamaged(byte[] damagedTail) throws IOException {
         LOG.warn(
                 "the last {} bytes of {} are incomplete, as after a power cut; they move to journal.damaged",
-                rest.length,
+                damagedTail.length,
                 path);
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             file.setLength(size);
         }
-        Files.write(folder.resolve("journal.damaged"), rest);
+        Files.write(folder.resolve("journal.damaged"), damagedTail);
     }
 
-    private static byte[] line(JournalRecord record) {
+    private static byte[] toLine(JournalRecord record) {
         byte[] json = record.write();
         byte[] line = Arrays.copyOf(json, json.length + 1);
         line[json.length] = '\n';

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-class DateFileTest {
+class TrustedTimeFilesTest {
 
     private static final Instant NOW = Instant.parse("2026-06-01T08:00:00Z");
 
@@ -29,10 +29,10 @@ class DateFileTest {
             Path data = home.resolve(name);
             Path folder = Files.createDirectories(data.resolve("camera_1/payload"));
             Path looked = folder.resolve(".looked");
-            date(DateFile.in(data), row.get("aion"));
+            date(TrustedTimeFiles.sweeperFile(data), row.get("aion"));
             date(looked, row.get("looked"));
             Object date = row.get("date");
-            assertThat(DateFile.believed(data, folder, NOW))
+            assertThat(TrustedTimeFiles.trustedTime(data, folder, NOW))
                     .as(name)
                     .isEqualTo(date == null ? Instant.EPOCH : ago(date));
             assertThat(Files.getLastModifiedTime(looked).toInstant().equals(NOW))

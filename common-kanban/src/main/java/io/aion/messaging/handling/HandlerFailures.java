@@ -6,16 +6,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats a handler's exception for logs and dead letters. */
-final class Failures {
+final class HandlerFailures {
 
     private static final int MAX_FRAMES = 3;
     /** The maximum message length, which leaves space for stack frames in a dead letter's reason. */
-    private static final int MAX_MESSAGE = 3_000;
+    private static final int MAX_MESSAGE_LENGTH = 3_000;
     /** Matches the classes between the receiver and the user's handler: the JDK, this client, and Spring's proxies. */
-    private static final Pattern CALLERS = Pattern.compile("(java|jdk|sun|org\\.springframework)\\..*|.*\\$\\$.*"
+    private static final Pattern FRAMEWORK_CLASS_PATTERN = Pattern.compile("(java|jdk|sun|org\\.springframework)\\..*|.*\\$\\$.*"
             + "|io\\.aion\\.(client\\.MicroserviceClient|spring\\.client\\.ListenerMethod)(\\$.*)?");
 
-    private Failures() {}
+    private HandlerFailures() {}
 
     /**
      * Returns the exception's class and message, followed by the innermost stack frames of the user's code. Without
@@ -31,7 +31,7 @@ final class Failures {
                         : userFrames.stream())
                 .map(StackTraceElement::toString)
                 .collect(Collectors.joining(", from "));
-        return (message.length() <= MAX_MESSAGE ? message : message.substring(0, MAX_MESSAGE) + " ...")
+        return (message.length() <= MAX_MESSAGE_LENGTH ? message : message.substring(0, MAX_MESSAGE_LENGTH) + " ...")
                 + (location.isEmpty() ? "" : " at " + location);
     }
 
@@ -42,7 +42,7 @@ final class Failures {
     private static List<StackTraceElement> userFrames(Throwable failure, Class<?> caller) {
         List<StackTraceElement> frames = Arrays.stream(failure.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().equals(caller.getName()))
-                .filter(frame -> !CALLERS.matcher(frame.getClassName()).matches())
+                .filter(frame -> !FRAMEWORK_CLASS_PATTERN.matcher(frame.getClassName()).matches())
                 .toList();
         return frames.stream()
                 .filter(frame -> packagePrefix(frame).equals(packagePrefix(frames.get(frames.size() - 1))))

@@ -19,7 +19,7 @@ import redis.clients.jedis.params.SetParams;
  * The Redis commands for the cache and for payloads. Only this class uses Jedis, so Jedis is needed only if the cache
  * is used.
  */
-final class Redis {
+final class RedisCommands {
 
     /** The timeout for connecting and for each response. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -27,14 +27,14 @@ final class Redis {
     /**
      * The pool size: one connection for the handler, one for cleanup, and the rest for the microservice's own threads.
      */
-    private static final int CONNECTIONS = 8;
+    private static final int MAX_CONNECTIONS = 8;
 
     /**
      * A Lua script that records a reader, and deletes the payload after the last one. The set of readers expires with
      * the payload. KEYS are the payload and that set; ARGV are the reader and the expected number of readers. PTTL
      * returns -2 for a missing key.
      */
-    private static final byte[] MARK_HANDLED = """
+    private static final byte[] MARK_HANDLED_SCRIPT = """
             local left = redis.call('PTTL', KEYS[1])
             if left == -2 then return 0 end
             redis.call('SADD', KEYS[2], ARGV[1])
@@ -45,33 +45,33 @@ final class Redis {
 
     private final String address;
     /** A plain pool, because the Jedis version in Spring Boot 3.5 has no {@code RedisClient}. */
-    private final ConnectionPool connections;
+    private final ConnectionPool connectionPool;
 
-    Redis(String host, int port) {
+    RedisCommands(String host, int port) {
         address = host + ":" + port;
-        int millis = Math.toIntExact(TIMEOUT.toMillis());
-        ConnectionPoolConfig pool = new ConnectionPoolConfig();
-        pool.setMaxTotal(CONNECTIONS);
-        pool.setMaxIdle(2);
-        pool.setMinIdle(0);
-        pool.setMaxWait(TIMEOUT);
-        pool.setJmxEnabled(false);
-        connections = new ConnectionPool(
+        int timeoutMillis = Math.toIntExact(TIMEOUT.toMillis());
+        ConnectionPoolConfig poolConfig = new ConnectionPoolConfig();
+        poolConfig.setMaxTotal(MAX_CONNECTIONS);
+        poolConfig.setMaxIdle(2);
+        poolConfig.setMinIdle(0);
+        poolConfig.setMaxWait(TIMEOUT);
+        poolConfig.setJmxEnabled(false);
+        connectionPool = new ConnectionPool(
                 new HostAndPort(host, port),
                 DefaultJedisClientConfig.builder()
-                        .connectionTimeoutMillis(millis)
-                        .socketTimeoutMillis(millis)
+                        .connectionTimeoutMillis(timeoutMillis)
+                        .socketTimeoutMillis(timeoutMillis)
                         .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
                         .build(),
-                pool);
+                poolConfig);
     }
 
     Optional<byte[]> get(String key) {
-        return Optional.ofNullable(execute(client -> client.get(bytes(key))));
+        return Optional.ofNullable(execute(client -> client.get(toUtf8(key))));
     }
 
     void put(String key, byte[] value, Duration ttl) {
-        execute(client -> client.set(bytes(key), value, SetParams.setParams().px(ttl.toMillis())));
+        execute(client -> client.set(toUtf8(key), value, SetParams.setParams().px(ttl.toMillis())));
     }
 
     void delete(String key) {
@@ -79,29 +79,29 @@ final class Redis {
     }
 
     /** Records that one of several readers has handled a payload. */
-    void markHandled(String key, String reader, int readers) {
+    void markHandled(String key, String reader, int readerCount) {
         execute(client -> client.eval(
-                MARK_HANDLED,
-                List.of(bytes(key), bytes(key + ":readers")),
-                List.of(bytes(reader), bytes(Integer.toString(readers)))));
+                MARK_HANDLED_SCRIPT,
+                List.of(toUtf8(key), toUtf8(key + ":readers")),
+                List.of(toUtf8(reader), toUtf8(Integer.toString(readerCount)))));
     }
 
     void close() {
-        connections.close();
+        connectionPool.close();
     }
 
-    private static byte[] bytes(String text) {
+    private static byte[] toUtf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Runs a command on a pooled connection, and translates Jedis's errors into a {@link CacheException}. */
     private <R> R execute(Function<Jedis, R> command) {
-        try (Jedis client = new Jedis(connections.getResource())) {
+        try (Jedis client = new Jedis(connectionPool.getResource())) {
             return command.apply(client);
         } catch (JedisConnectionException e) {
             // The idle connections are probably broken too.
-            connections.clear();
-            throw unavailable(e);
+            connectionPool.clear();
+            throw unavailableException(e);
         } catch (JedisException e) {
             String message = String.valueOf(e.getMessage());
             if (message.startsWith("OOM")) {
@@ -110,11 +110,11 @@ final class Redis {
                                 + "): keep less in it, for a shorter time, or raise maxmemory in its configuration",
                         e);
             }
-            throw unavailable(e);
+            throw unavailableException(e);
         }
     }
 
-    private CacheUnavailable unavailable(JedisException e) {
+    private CacheUnavailable unavailableException(JedisException e) {
         return new CacheUnavailable(
                 "the cache at " + address + " can't be used: " + e.getMessage()
                         + "; look whether Redis runs there, and REDIS_HOST and REDIS_PORT name it",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class FailuresTest {
+class HandlerFailuresTest {
 
     @Test
     void namesTheOwnLinesAndNotThoseOfLibraries() {
@@ -23,7 +23,7 @@ class FailuresTest {
                 KanbanReceiver.class.getName(),
                 "com.rabbitmq.client.Dispatcher");
 
-        assertThat(Failures.describe(failure, KanbanReceiver.class))
+        assertThat(HandlerFailures.describe(failure, KanbanReceiver.class))
                 .isEqualTo("java.lang.IllegalStateException: no at com.example.rows.Row.run(A.java:7),"
                         + " from com.example.watch.Watch.run(A.java:7)");
     }
@@ -32,7 +32,7 @@ class FailuresTest {
     void aLongMessageLeavesRoomForTheLine() {
         Throwable failure = thrownThrough("x".repeat(9_000), "java.lang.Integer", "Watch");
 
-        assertThat(Failures.describe(failure, KanbanReceiver.class))
+        assertThat(HandlerFailures.describe(failure, KanbanReceiver.class))
                 .hasSizeLessThan(3_900)
                 .endsWith("x ... at Watch.run(A.java:7)");
     }
