@@ -2,10 +2,10 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.lists.LimitsFile;
 import io.aion.rules.Coverage;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.ListedAlarm;
 import io.aion.rules.OperatorAction;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleRefusalException;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleInput;
@@ -34,7 +34,7 @@ final class Engine {
     private final Map<String, RuleState> states = new HashMap<>();
     private List<Object> sent;
     private ServicesFile file;
-    private Limits limits;
+    private LimitTable limits;
     private long now = ZERO;
 
     public static void main(String[] arguments) {
@@ -49,7 +49,7 @@ final class Engine {
     private List<Object> run(Map<String, Object> plant) {
         ParsedServices parsed = ServicesParser.parse(plant.get("services").toString().getBytes(StandardCharsets.UTF_8), "services.yml");
         file = parsed.file().orElseThrow(() -> new IllegalArgumentException(parsed.faults().toString()));
-        List<String> machines = new SourceGraph(file).machines(file.microservices().get(ALARM), _ -> List.of());
+        List<String> machines = new SourceGraph(file).expectedMachines(file.microservices().get(ALARM), _ -> List.of());
         List<Object> seen = new ArrayList<>();
         for (Map<String, Object> second : (List<Map<String, Object>>) plant.get("seconds")) {
             sent = new ArrayList<>();
@@ -75,7 +75,7 @@ final class Engine {
     private void shelveAll(long seconds) {
         for (ListedAlarm alarm : rules.get(ALARM).alarmsOf(states.get(ALARM), _ -> true)) {
             if (alarm.state().equals("raised")) {
-                Kanban action = new OperatorAction(OperatorAction.Kind.SHELVE, alarm.by(), "", "ann", seconds * 1_000, "").kanban();
+                Kanban action = new OperatorAction(OperatorAction.Kind.SHELVE, alarm.by(), "", "ann", seconds * 1_000, "").toKanban();
                 apply(ALARM, rules.get(ALARM).receive(states.get(ALARM), new RuleInput(action, "", now, now), now));
             }
         }
@@ -86,14 +86,14 @@ final class Engine {
         states.getOrDefault(service.name(), new RuleState()).entries().forEach((name, entry) ->
                 stored.put(name, new StateEntry(Kanban.of(entry.value()).metadata(), entry.due(), entry.evictable())));
         states.put(service.name(), stored);
-        rules.put(service.name(), file.rule(service, limits));
+        rules.put(service.name(), file.createRule(service, limits));
         apply(service.name(), rules.get(service.name()).start(stored, now));
     }
 
     private void wake(String rule) {
         RuleState state = states.get(rule);
-        while (state.nextTime() <= now) {
-            apply(rule, rules.get(rule).wake(state, state.nextName(), now));
+        while (state.nextDueTime() <= now) {
+            apply(rule, rules.get(rule).wake(state, state.nextDueName(), now));
         }
     }
 
@@ -116,7 +116,7 @@ final class Engine {
 
     private void apply(String rule, Step step) {
         states.get(rule).apply(step);
-        for (Output output : step.outputs()) {
+        for (RuleOutput output : step.outputs()) {
             send(rule, output.kanban(), output.time());
         }
     }

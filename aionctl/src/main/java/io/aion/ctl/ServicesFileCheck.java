@@ -36,7 +36,7 @@ public final class ServicesFileCheck {
     static List<String> errorLines(Path file) throws IOException {
         byte[] content = TextEncoding.toUtf8(Files.readAllBytes(file));
         ParsedServices parsed = ServicesParser.parse(content, file.toString());
-        if (parsed.file().isPresent() || ServicesSplitter.namesNodes(content)) {
+        if (parsed.file().isPresent() || ServicesSplitter.mayBeMultiDevice(content)) {
             return List.of();
         }
         return Stream.concat(

@@ -280,7 +280,7 @@ class NewServiceTest {
         assertThat(run.out()).isEqualTo("command: [./inbox/run]\n");
         assertThat(folder.resolve("services.yml")).hasContent(listed);
 
-        for (String from : ReadyMadeCatalog.programs()) {
+        for (String from : ReadyMadeCatalog.programNames()) {
             run = command(variables, "my-" + from, "--from", from);
             assertThat(run.code()).as(run.err()).isZero();
             assertThat(folder.resolve("my-" + from + "/my_" + from.replace('-', '_') + "_service.py"))

@@ -6,7 +6,7 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.lists.LimitsFile;
 import io.aion.rules.RuleInput;
-import io.aion.rules.RuleRun;
+import io.aion.rules.RuleRunner;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.lang.management.ManagementFactory;
@@ -34,7 +34,7 @@ public final class LimitCost {
     private static final int READINGS_PER_ROUND = 500;
 
     private final String title;
-    private final RuleRun rule;
+    private final RuleRunner rule;
     private final byte[] readingJson;
     private final MetricSamples ruleMicros = new MetricSamples();
     private final MetricSamples totalMicros = new MetricSamples();
@@ -58,7 +58,7 @@ public final class LimitCost {
         if (!limitsFile.faults().isEmpty()) {
             throw new IllegalStateException(limitsFile.faults().toString());
         }
-        rule = new RuleRun(file.rule(file.microservice("limits").orElseThrow(), limitsFile.limits()), Map.of(), 0);
+        rule = new RuleRunner(file.createRule(file.microservice("limits").orElseThrow(), limitsFile.limits()), Map.of(), 0);
         Map<String, @Nullable Object> metadata = new HashMap<>();
         metadata.put("machine", Map.of("name", "press", "faults", Map.of()));
         IntStream.range(0, tagCount).forEach(tag -> metadata.put("tag" + tag, value));

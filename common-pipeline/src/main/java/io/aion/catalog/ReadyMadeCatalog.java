@@ -29,58 +29,58 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  */
 public final class ReadyMadeCatalog {
 
-    private static final Pattern SETTINGS = Pattern.compile("io/aion/catalog/([^/]+)/settings\\.json$");
-    private static final Map<String, Declaration> ALL = read();
+    private static final Pattern SETTINGS_PATH_PATTERN = Pattern.compile("io/aion/catalog/([^/]+)/settings\\.json$");
+    private static final Map<String, Declaration> DECLARATIONS = readDeclarations();
 
     private ReadyMadeCatalog() {}
 
     /** Returns the names of all ready-mades in alphabetical order. */
     public static List<String> names() {
-        return List.copyOf(ALL.keySet());
+        return List.copyOf(DECLARATIONS.keySet());
     }
 
     /** Returns the names of the ready-mades that are programs rather than rules, in alphabetical order. */
-    public static List<String> programs() {
-        return ALL.keySet().stream().filter(name -> !has(name, Trait.RULE)).toList();
+    public static List<String> programNames() {
+        return DECLARATIONS.keySet().stream().filter(name -> !hasTrait(name, Trait.RULE)).toList();
     }
 
     /**
      * Returns whether a ready-made has a trait. An unknown ready-made, such as one from a newer AION, is assumed to
      * affect systems outside AION ({@link Trait#REACHES_WORLD}), and has no other trait.
      */
-    public static boolean has(String name, Trait trait) {
-        Declaration declared = ALL.get(name);
-        return declared == null
+    public static boolean hasTrait(String name, Trait trait) {
+        Declaration declaration = DECLARATIONS.get(name);
+        return declaration == null
                 ? trait == Trait.REACHES_WORLD
-                : declared.traits().contains(trait);
+                : declaration.traits().contains(trait);
     }
 
     /** Returns the JSON Schema for the settings of one of {@link #names()}. */
     public static Map<?, ?> schema(String name) {
-        return requireNonNull(ALL.get(name), name).schema();
+        return requireNonNull(DECLARATIONS.get(name), name).schema();
     }
 
     /** Reads all declarations. They are parsed as YAML, because aionctl has no JSON library. */
-    private static Map<String, Declaration> read() {
+    private static Map<String, Declaration> readDeclarations() {
         Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
-        Map<String, Declaration> all = new TreeMap<>();
+        Map<String, Declaration> declarations = new TreeMap<>();
         try {
-            for (String path : resources()) {
-                Matcher settings = SETTINGS.matcher(path);
-                if (settings.find()) {
-                    try (InputStream in = ReadyMadeCatalog.class.getResourceAsStream("/" + settings.group())) {
-                        all.put(settings.group(1), Declaration.of(path, yaml.<Map<?, ?>>load(in)));
+            for (String path : listResources()) {
+                Matcher matcher = SETTINGS_PATH_PATTERN.matcher(path);
+                if (matcher.find()) {
+                    try (InputStream in = ReadyMadeCatalog.class.getResourceAsStream("/" + matcher.group())) {
+                        declarations.put(matcher.group(1), Declaration.of(path, yaml.<Map<?, ?>>load(in)));
                     }
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return all;
+        return declarations;
     }
 
     /** Lists the files in the jar or folder of this class, because a class loader cannot list a package. */
-    private static List<String> resources() throws IOException {
+    private static List<String> listResources() throws IOException {
         URL classUrl = requireNonNull(ReadyMadeCatalog.class.getResource("ReadyMadeCatalog.class"));
         if (classUrl.openConnection() instanceof JarURLConnection jar) {
             return jar.getJarFile().stream().map(JarEntry::getName).toList();
@@ -94,12 +94,12 @@ public final class ReadyMadeCatalog {
     private record Declaration(Map<?, ?> schema, List<Trait> traits) {
 
         static Declaration of(String path, Map<?, ?> schema) {
-            List<?> words = (List<?>) requireNonNull(schema.get("traits"), path + " has no 'traits'");
+            List<?> traitNames = (List<?>) requireNonNull(schema.get("traits"), path + " has no 'traits'");
             return new Declaration(
                     schema,
-                    words.stream()
-                            .map(word -> Trait.valueOf(
-                                    word.toString().toUpperCase(Locale.ROOT).replace('-', '_')))
+                    traitNames.stream()
+                            .map(traitName -> Trait.valueOf(
+                                    traitName.toString().toUpperCase(Locale.ROOT).replace('-', '_')))
                             .toList());
         }
     }

@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 final class AlarmRows {
 
     /** Marks the keys in {@link LimitColumns#HEADERS} that apply only to an alarm list. */
-    private static final String PREFIX = "list ";
+    private static final String ALARM_LIST_PREFIX = "list ";
 
     /** Matches the unit after a number, as in {@code 80 °C} or {@code 5 bar}. */
-    private static final String UNIT = "(?<=\\d)( ?[%°]| \\p{L})\\S*$";
+    private static final String UNIT_SUFFIX = "(?<=\\d)( ?[%°]| \\p{L})\\S*$";
 
-    private static final Pattern OPERATOR = Pattern.compile("(>=|<=|<>|!=|==?|>|<)\\s*(.*)");
+    private static final Pattern OPERATOR_AND_OPERAND = Pattern.compile("(>=|<=|<>|!=|==?|>|<)\\s*(.*)");
     /** The trigger modes of an alarm that is raised while its bit is 0. */
-    private static final Set<String> OFF =
+    private static final Set<String> RAISED_AT_ZERO_MODES =
             Set.of("0", "bt0", "false", "off", "fallingedge", "onfallingedge", "beifallenderflanke");
 
-    private static final Map<String, String> OPERATORS = LimitColumns.byWord(Map.of(
+    private static final Map<String, String> OPERATOR_BY_WORD = LimitColumns.indexByWord(Map.of(
             ">", "higher above abovesetpoint greater greaterthan gt exceeds",
             ">=", "higherorequal greaterthanorequal greaterthanorequalto ge",
             "<", "below belowsetpoint less lessthan lt",
@@ -35,10 +35,10 @@ final class AlarmRows {
             "=", "equal equals equalto eq",
             "!=", "notequal notequalto ne"));
     /** The trigger modes of an on/off alarm, including an empty mode. */
-    private static final Pattern DISCRETE = Pattern.compile("(?i)|d|digital|discrete|bit|bool|boolean|value|on|off");
+    private static final Pattern ON_OFF_MODE = Pattern.compile("(?i)|d|digital|discrete|bit|bool|boolean|value|on|off");
 
-    private static final String CLASS = "(?i)(error|warning|alarm)s?";
-    private static final String S7_BIT = "(?i)%?(DB ?\\d+[ .]DBX|M) ?\\d+\\.[0-7]";
+    private static final String ALARM_CLASS = "(?i)(error|warning|alarm)s?";
+    private static final String S7_BIT_ADDRESS = "(?i)%?(DB ?\\d+[ .]DBX|M) ?\\d+\\.[0-7]";
 
     private AlarmRows() {}
 
@@ -46,24 +46,24 @@ final class AlarmRows {
      * Guesses a column's header from a cell, for a file without headers. A Siemens S7 bit address gives "address",
      * several words give "text", and a word such as "Warning" gives "class". Anything else gives an empty string.
      */
-    static String impliedHeader(String cell) {
-        return cell.matches(S7_BIT) ? "address" : cell.contains(" ") ? "text" : cell.matches(CLASS) ? "class" : "";
+    static String guessHeader(String cell) {
+        return cell.matches(S7_BIT_ADDRESS) ? "address" : cell.contains(" ") ? "text" : cell.matches(ALARM_CLASS) ? "class" : "";
     }
 
     /** Returns whether a line with these columns is the header of an alarm list. */
     static boolean isHeader(Set<String> columns) {
         return (columns.contains("tag") || columns.contains("list tag"))
                 && Stream.of("text", "bit", "priority", "limit", "class")
-                        .anyMatch(key -> columns.contains(PREFIX + key));
+                        .anyMatch(key -> columns.contains(ALARM_LIST_PREFIX + key));
     }
 
     /**
-     * Strips {@link #PREFIX} from the column keys of an alarm list. For any other list, removes the prefixed columns.
+     * Strips {@link #ALARM_LIST_PREFIX} from the column keys of an alarm list. For any other list, removes the prefixed columns.
      */
-    static void chooseColumns(Map<String, Integer> indexes, boolean alarmList) {
+    static void chooseColumns(Map<String, Integer> indexes, boolean isAlarmList) {
         for (String key : List.copyOf(indexes.keySet())) {
-            if (key.startsWith(PREFIX) && indexes.remove(key) instanceof Integer index && alarmList) {
-                indexes.put(key.substring(PREFIX.length()), index);
+            if (key.startsWith(ALARM_LIST_PREFIX) && indexes.remove(key) instanceof Integer index && isAlarmList) {
+                indexes.put(key.substring(ALARM_LIST_PREFIX.length()), index);
             }
         }
     }
@@ -72,7 +72,7 @@ final class AlarmRows {
      * Strips the notation of the HMI products WinCC and FactoryTalk from the cells, and appends the bit number to the
      * tag, as in {@code faults bit 3}.
      */
-    static void clean(Map<String, String> cells) {
+    static void normalizeCells(Map<String, String> cells) {
         // Remove a language prefix such as "en-US=", replace embedded fields with "…", and drop cells that mean "no
         // value".
         cells.computeIfPresent("text", (_, text) -> text.replaceFirst("^[a-z]{2}-[A-Z]{2}=", ""));
@@ -92,18 +92,18 @@ final class AlarmRows {
      *
      * @param needsLimit whether a row without a limit is invalid, instead of being a bit alarm
      */
-    static Optional<Comparison> placeLimit(Map<String, String> cells, boolean needsLimit) {
+    static Optional<Comparison> copyLimitToColumn(Map<String, String> cells, boolean needsLimit) {
         // Reduces a mode such as "heat > 80" or "wd: > 80" to "> 80".
-        String subject = "^(wd:|" + Pattern.quote(cells.getOrDefault("tag", "")) + ")\\s*(?=[<>=!])";
-        String mode = cells.getOrDefault("mode", "").replaceFirst(subject, "");
-        String word = ListFile.normalize(mode).replaceAll("^pv|alm$", ""); // reduces PVHI and HI_ALM to "hi"
+        String modePrefix = "^(wd:|" + Pattern.quote(cells.getOrDefault("tag", "")) + ")\\s*(?=[<>=!])";
+        String mode = cells.getOrDefault("mode", "").replaceFirst(modePrefix, "");
+        String modeWord = ListFile.normalize(mode).replaceAll("^pv|alm$", ""); // reduces PVHI and HI_ALM to "hi"
         // Weintek HMIs export a bit alarm with the mode "bt: 1", and with a trigger value that must be ignored.
-        String limit = word.matches("bt[01]") ? "" : cells.getOrDefault("limit", cells.getOrDefault("value", ""));
-        String op = OPERATORS.getOrDefault(word, "");
+        String limit = modeWord.matches("bt[01]") ? "" : cells.getOrDefault("limit", cells.getOrDefault("value", ""));
+        String operator = OPERATOR_BY_WORD.getOrDefault(modeWord, "");
         for (String cell : List.of(mode, limit)) {
-            Matcher match = OPERATOR.matcher(cell);
+            Matcher match = OPERATOR_AND_OPERAND.matcher(cell);
             if (match.matches()) {
-                op = match.group(1);
+                operator = match.group(1);
                 limit = match.group(2).isEmpty() ? limit : match.group(2);
             }
         }
@@ -111,27 +111,27 @@ final class AlarmRows {
             // A row without a limit is a bit alarm. It is raised when the tag differs from 0 or, for an "off" mode,
             // equals 0. The column "high" holds that 0, as it holds the operand of every = and !=.
             cells.put("high", "0");
-            return op.isEmpty() && !needsLimit && !word.equals("analog")
-                    ? Optional.of(OFF.contains(word) ? Comparison.EQUAL : Comparison.UNEQUAL)
+            return operator.isEmpty() && !needsLimit && !modeWord.equals("analog")
+                    ? Optional.of(RAISED_AT_ZERO_MODES.contains(modeWord) ? Comparison.EQUAL : Comparison.UNEQUAL)
                     : Optional.empty();
         }
         String number = limit.replaceFirst("(?i)^(true|on)$", "1").replaceFirst("(?i)^(false|off)$", "0");
         // The mode may name a limit column: "HiHi" means "trip high".
-        Optional<String> side = Stream.of("low", "high", "trip low", "trip high")
-                .filter(key -> !word.isEmpty() && (" " + LimitColumns.HEADERS.get(key)).contains(" " + word + " "))
+        Optional<String> namedColumn = Stream.of("low", "high", "trip low", "trip high")
+                .filter(key -> !modeWord.isEmpty() && (" " + LimitColumns.HEADERS.get(key)).contains(" " + modeWord + " "))
                 .findFirst();
-        cells.put(side.orElse(op.matches("<=?") ? "low" : "high"), number.replaceFirst(UNIT, ""));
+        cells.put(namedColumn.orElse(operator.matches("<=?") ? "low" : "high"), number.replaceFirst(UNIT_SUFFIX, ""));
         // If the row has no operator and its mode names no column, it may test for equality. For that, its mode must be
         // on/off or a priority. If the number comes from the column "limit", it must also be 0 or 1.
         Optional<Comparison> equality = Optional.of(Comparison.EQUAL)
-                .filter(_ -> DISCRETE.matcher(mode).matches() || LimitColumns.PRIORITIES.containsKey(word))
+                .filter(_ -> ON_OFF_MODE.matcher(mode).matches() || LimitColumns.PRIORITY_BY_WORD.containsKey(modeWord))
                 .filter(_ -> !cells.containsKey("limit") || number.matches("[01]"));
-        return switch (op) {
+        return switch (operator) {
             case ">", "<" -> Optional.of(Comparison.BEYOND);
             case ">=", "<=" -> Optional.of(Comparison.AT_OR_BEYOND);
             case "<>", "!=" -> Optional.of(Comparison.UNEQUAL);
             case "=", "==" -> Optional.of(Comparison.EQUAL);
-            default -> side.isPresent() ? Optional.of(Comparison.BEYOND) : equality;
+            default -> namedColumn.isPresent() ? Optional.of(Comparison.BEYOND) : equality;
         };
     }
 }

@@ -7,14 +7,14 @@ import java.util.List;
 public final class CsvRows {
 
     /** The maximum cell length, which keeps an unclosed quote from consuming the rest of the file. */
-    private static final int MAX_CELL = 16 << 20;
+    private static final int MAX_CELL_LENGTH = 16 << 20;
 
     /** The character that separates cells. */
     public final char delimiter;
 
     private final List<String> cells = new ArrayList<>();
     private final StringBuilder cell = new StringBuilder();
-    private boolean quoted;
+    private boolean insideQuotes;
 
     public CsvRows(char delimiter) {
         this.delimiter = delimiter;
@@ -28,20 +28,20 @@ public final class CsvRows {
      */
     public List<String> parseLine(String line) {
         for (int i = 0; i < line.length(); i++) {
-            char next = line.charAt(i);
+            char current = line.charAt(i);
             // Within quotes, a doubled quote is a literal one. An opening quote counts only at the start of a cell.
-            if (quoted && line.startsWith("\"\"", i)) {
+            if (insideQuotes && line.startsWith("\"\"", i)) {
                 cell.append(line.charAt(i++));
-            } else if (next == '"' && (quoted || cell.chars().allMatch(before -> before == ' '))) {
-                quoted = !quoted;
-            } else if (!quoted && next == delimiter) {
+            } else if (current == '"' && (insideQuotes || cell.chars().allMatch(c -> c == ' '))) {
+                insideQuotes = !insideQuotes;
+            } else if (!insideQuotes && current == delimiter) {
                 endCell();
-            } else if (quoted || (next != '\r' && next != '\n')) {
-                cell.append(next);
+            } else if (insideQuotes || (current != '\r' && current != '\n')) {
+                cell.append(current);
             }
         }
-        if (quoted) {
-            if (cell.length() > MAX_CELL) {
+        if (insideQuotes) {
+            if (cell.length() > MAX_CELL_LENGTH) {
                 throw new IllegalArgumentException("a quote is not closed");
             }
             return List.of();
@@ -53,8 +53,8 @@ public final class CsvRows {
     }
 
     /** Returns whether a quoted cell continues on the next line. */
-    public boolean isWithinCell() {
-        return quoted;
+    public boolean isInsideQuotes() {
+        return insideQuotes;
     }
 
     private void endCell() {

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /** The column headers and cell values that a CSV file of alarm limits may use, in English, German and Japanese. */
 final class LimitColumns {
 
-    private static final String LOW = "low lo min unten";
-    private static final String HIGH = "high hi max oben";
+    private static final String LOW_WORDS = "low lo min unten";
+    private static final String HIGH_WORDS = "high hi max oben";
 
     /**
      * The accepted headers by column key, separated by spaces and in order of precedence. The headers "min" and "max"
@@ -29,16 +29,16 @@ final class LimitColumns {
             entry("tag", "tag tagname タグ名 タグ name symbol variable signal messstelle bezeichnung 名前 名称 信号名"),
             entry(
                     "low",
-                    combine("alarm 警報", LOW + " 下限")
-                            + combine("", "low lower lo l untergrenze unterer untere ugw 下限 min minimum")),
+                    spellings("alarm 警報", LOW_WORDS + " 下限")
+                            + spellings("", "low lower lo l untergrenze unterer untere ugw 下限 min minimum")),
             entry(
                     "high",
-                    combine("alarm 警報", HIGH + " 上限")
-                            + combine("", "high upper hi h obergrenze oberer obere ogw 上限 max maximum")),
-            entry("warning low", combine("warning warn warnung 警告 注意", LOW + " 下限") + "unterewarngrenze"),
-            entry("warning high", combine("warning warn warnung 警告 注意", HIGH + " 上限") + "oberewarngrenze"),
-            entry("trip low", combine(" alarm", "ll lolo lowlow 下下限 下々限") + combine("trip abschaltung", LOW)),
-            entry("trip high", combine(" alarm", "hh hihi highhigh 上上限 上々限") + combine("trip abschaltung", HIGH)),
+                    spellings("alarm 警報", HIGH_WORDS + " 上限")
+                            + spellings("", "high upper hi h obergrenze oberer obere ogw 上限 max maximum")),
+            entry("warning low", spellings("warning warn warnung 警告 注意", LOW_WORDS + " 下限") + "unterewarngrenze"),
+            entry("warning high", spellings("warning warn warnung 警告 注意", HIGH_WORDS + " 上限") + "oberewarngrenze"),
+            entry("trip low", spellings(" alarm", "ll lolo lowlow 下下限 下々限") + spellings("trip abschaltung", LOW_WORDS)),
+            entry("trip high", spellings(" alarm", "hh hihi highhigh 上上限 上々限") + spellings("trip abschaltung", HIGH_WORDS)),
             entry("enabled", "enabled alarmenabled enable active aktiv aktiviert 有効"),
             entry("hysteresis", "hysteresis deadband hysterese ヒステリシス"),
             entry("delay", "delay delays ondelay delaytime verzögerung verzögerungszeit 遅延 遅延時間"),
@@ -62,42 +62,42 @@ final class LimitColumns {
             entry("list limit", "limit limitvalue alarmlimit setpoint alarmsetpoint threshold grenzwert 設定値 しきい値"),
             entry("list value", "triggervalue alarmvalue alarmstate activestate value"));
 
-    static final Map<String, String> PRIORITIES = byWord(Map.of(
+    static final Map<String, String> PRIORITY_BY_WORD = indexByWord(Map.of(
             "high",
             "high critical urgent highest emergency error errors fault trip alarm alarms fehler störung störungen 重故障 hoch kritisch 高 緊急",
             "normal",
             "normal medium med middle major warning warnings warnung warnungen 軽故障 mittel 中",
             "low",
             "low lowest minor info information advisory diagnostic niedrig 低"));
-    static final Map<String, Boolean> ENABLED = byWord(Map.of(
+    static final Map<String, Boolean> ENABLED_BY_WORD = indexByWord(Map.of(
             true, "yes y true 1 on x enabled ja wahr ein aktiv 有効 はい ○",
             false, "no n false 0 off disabled nein falsch aus inaktiv 無効 いいえ ×"));
     /** The milliseconds per time unit. The leading space before {@code s} adds the empty unit, which means seconds. */
-    static final Map<String, Integer> MILLIS = byWord(Map.of(
+    static final Map<String, Integer> MILLIS_BY_UNIT = indexByWord(Map.of(
             1, "ms msec ミリ秒",
             1_000, " s sec seconds sek sekunden 秒",
             60_000, "m min minutes minuten 分",
             3_600_000, "h",
             86_400_000, "d"));
 
-    private static final Set<String> KNOWN = byWord(HEADERS).keySet();
+    private static final Set<String> KNOWN_HEADERS = indexByWord(HEADERS).keySet();
     /** Matches the unit in headers such as {@code max [°c]}, {@code delay in s} and {@code delay_ms}. */
-    private static final Pattern UNIT =
+    private static final Pattern UNIT_SUFFIX =
             Pattern.compile("(?:[\\[(]| in |[ _](?=°|m?s$|sec$|min$))([^\\[\\]()]{1,20})[\\])]?$");
 
     private LimitColumns() {}
 
     /** Normalizes a header for a lookup in {@link #HEADERS}, removing a trailing unit as in {@code Max [°C]}. */
     static String headerKey(String header) {
-        String whole = ListFile.normalize(normalize(header));
-        return KNOWN.contains(whole)
-                ? whole
-                : ListFile.normalize(UNIT.matcher(normalize(header)).replaceFirst(""));
+        String keyWithUnit = ListFile.normalize(simplifyHeader(header));
+        return KNOWN_HEADERS.contains(keyWithUnit)
+                ? keyWithUnit
+                : ListFile.normalize(UNIT_SUFFIX.matcher(simplifyHeader(header)).replaceFirst(""));
     }
 
     /** Returns the unit at the end of a header, or an empty text. */
-    static String unit(String header) {
-        Matcher unit = UNIT.matcher(normalize(header));
+    static String unitOf(String header) {
+        Matcher unit = UNIT_SUFFIX.matcher(simplifyHeader(header));
         return unit.find() ? unit.group(1).strip() : "";
     }
 
@@ -105,19 +105,19 @@ final class LimitColumns {
      * Reduces the columns to two levels per side. A "warning high" column becomes "high". The former "high" then
      * becomes "trip high", unless that exists already. The same applies to low.
      */
-    static void chooseLevels(Map<String, Integer> indexes) {
+    static void reduceToTwoLevels(Map<String, Integer> indexes) {
         for (String side : List.of("low", "high")) {
-            if (indexes.remove("warning " + side) instanceof Integer warning
-                    && indexes.put(side, warning) instanceof Integer alarm) {
-                indexes.putIfAbsent("trip " + side, alarm);
+            if (indexes.remove("warning " + side) instanceof Integer warningIndex
+                    && indexes.put(side, warningIndex) instanceof Integer alarmIndex) {
+                indexes.putIfAbsent("trip " + side, alarmIndex);
             }
         }
     }
 
     /** Inverts a map from meanings to space-separated words, so that a word can be looked up. */
-    static <T> Map<String, T> byWord(Map<T, String> words) {
+    static <T> Map<String, T> indexByWord(Map<T, String> wordsByMeaning) {
         Map<String, T> meanings = new HashMap<>();
-        words.forEach((meaning, all) -> Stream.of(all.split(" ")).forEach(word -> meanings.put(word, meaning)));
+        wordsByMeaning.forEach((meaning, words) -> Stream.of(words.split(" ")).forEach(word -> meanings.put(word, meaning)));
         return meanings;
     }
 
@@ -125,7 +125,7 @@ final class LimitColumns {
      * Converts a header to lower case, and Japanese full-width characters to ASCII. Keeps only the first part of a TIA
      * Portal header such as {@code Alarm text [en-US], Alarm text 1}.
      */
-    private static String normalize(String header) {
+    private static String simplifyHeader(String header) {
         String text = Normalizer.normalize(header, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
         return text.contains("], ") ? text.substring(0, text.indexOf("], ") + 1) : text;
     }
@@ -135,7 +135,7 @@ final class LimitColumns {
      * order, and with a word for "limit". For example, "warn" and "low" give "warnlow", "lowwarn", "warnlowlimit" and
      * more. If {@code kinds} is empty or starts with a space, the side alone is included too.
      */
-    private static String combine(String kinds, String sides) {
+    private static String spellings(String kinds, String sides) {
         return Stream.of(kinds.split(" "))
                 .flatMap(kind -> Stream.of(sides.split(" ")).flatMap(side -> Stream.of(kind + side, side + kind)))
                 .distinct()

@@ -1,14 +1,14 @@
 package io.aion.lists;
 
-import static io.aion.lists.LimitColumns.ENABLED;
-import static io.aion.lists.LimitColumns.MILLIS;
-import static io.aion.lists.LimitColumns.PRIORITIES;
+import static io.aion.lists.LimitColumns.ENABLED_BY_WORD;
+import static io.aion.lists.LimitColumns.MILLIS_BY_UNIT;
+import static io.aion.lists.LimitColumns.PRIORITY_BY_WORD;
 
 import io.aion.rules.Coverage;
 import io.aion.rules.Limit;
 import io.aion.rules.LimitTerms;
 import io.aion.rules.LimitTerms.Comparison;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.TagPath;
 import io.aion.rules.TagValues;
 import io.aion.services.Microservice;
@@ -44,55 +44,55 @@ public final class LimitsFile extends ListFile {
     static final int MAX_BYTES = 8 << 20;
 
     /** The number of leading bytes that {@link #of} examines to tell the two kinds of list apart. */
-    private static final int TITLE_BYTES = 8 << 10;
+    private static final int PROBE_BYTES = 8 << 10;
 
-    private static final int MAX_TEXT = 500;
+    private static final int MAX_TEXT_LENGTH = 500;
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,30}(?:([.,])\\d{1,30})?(?:[Ee][+-]?\\d\\d?)?");
     /** Matches a number such as {@code 1,500}, whose separator may mark either decimals or thousands. */
-    private static final Pattern THOUSANDS = Pattern.compile("[+-]?[1-9]\\d{0,2}[.,]\\d{3}");
+    private static final Pattern AMBIGUOUS_NUMBER = Pattern.compile("[+-]?[1-9]\\d{0,2}[.,]\\d{3}");
 
     private static final Pattern DELAY = Pattern.compile("(\\d{1,6}(?:[.,]\\d\\d?)?) ?(\\p{L}*)");
 
-    private record AmbiguousNumber(Row row, String cell, String mark) {}
+    private record AmbiguousNumber(Row row, String cell, String separator) {}
 
     /** The limits by machine and {@link Limit#key}. The empty machine name stands for all machines. */
-    private final Map<String, Map<String, Limit>> byMachine = new HashMap<>();
+    private final Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
     /** Interns equal limits, which are common among machines of the same type. */
-    private final Map<Limit, Limit> distinct = new HashMap<>();
+    private final Map<Limit, Limit> internedLimits = new HashMap<>();
 
     /** The first line number of each limit. */
-    private final Map<Limit, Integer> lines = new LinkedHashMap<>();
+    private final Map<Limit, Integer> lineByLimit = new LinkedHashMap<>();
 
     private PriorityScale priorities = new PriorityScale(0);
 
     /** The decimal separators of the unambiguous numbers in the file. */
-    private final Set<String> separators = new HashSet<>();
+    private final Set<String> decimalSeparators = new HashSet<>();
 
-    private final List<AmbiguousNumber> ambiguous = new ArrayList<>();
+    private final List<AmbiguousNumber> ambiguousNumbers = new ArrayList<>();
     /** The line on which each machine name and tag name first occurs. */
-    private final Map<String, Integer> names = new LinkedHashMap<>();
+    private final Map<String, Integer> lineByName = new LinkedHashMap<>();
 
-    private final List<Row> disabled = new ArrayList<>();
+    private final List<Row> disabledRows = new ArrayList<>();
     /** The unit in each column's header, by column key. It has no entries until a header is found. */
-    private final Map<String, String> units = new HashMap<>();
+    private final Map<String, String> unitByColumn = new HashMap<>();
 
-    private boolean alarmList;
+    private boolean isAlarmList;
     /**
      * Whether the file is the sheet of analog alarms from Siemens TIA Portal, which exports the limits on another
      * sheet.
      */
-    private boolean analogSheet;
+    private boolean isAnalogSheet;
 
-    private int rowErrors;
-    private int lastLine;
-    private boolean truncated;
+    private int errorsInCurrentRow;
+    private int lastRowLine;
+    private boolean isTruncated;
 
     LimitsFile(String name) {
         super(name);
     }
 
     /** Returns the path in a microservice's {@code limits}, relative to the folder of {@code services.yml}. */
-    public static Optional<String> namedBy(Microservice service) {
+    public static Optional<String> configuredPath(Microservice service) {
         return service.readyMade()
                 .filter(_ -> service.isRule())
                 .map(rule -> rule.settings().get("limits"))
@@ -103,45 +103,45 @@ public final class LimitsFile extends ListFile {
     public static LimitsFile of(String name, byte[] content) {
         // A title above a list of limits may look like the header of an alarm list. Therefore first parse the start of
         // the file as a list of limits. Accept an alarm list's header only if that finds no limits.
-        LimitsFile start = new LimitsFile(name);
-        start.read(Arrays.copyOf(content, Math.min(content.length, TITLE_BYTES)), LimitsFile::isHeader);
-        Predicate<Set<String>> header =
-                columns -> isHeader(columns) || (start.lines.isEmpty() && AlarmRows.isHeader(columns));
+        LimitsFile probe = new LimitsFile(name);
+        probe.read(Arrays.copyOf(content, Math.min(content.length, PROBE_BYTES)), LimitsFile::isLimitsHeader);
+        Predicate<Set<String>> headerTest =
+                columns -> isLimitsHeader(columns) || (probe.lineByLimit.isEmpty() && AlarmRows.isHeader(columns));
         LimitsFile file = new LimitsFile(name);
-        file.read(content, header);
-        if (file.units.isEmpty()) { // no header was found, so guess the columns from the first row
+        file.read(content, headerTest);
+        if (file.unitByColumn.isEmpty()) { // no header was found, so guess the columns from the first row
             file = new LimitsFile(name);
-            file.headerless = true;
-            file.read(content, header);
-        } else if (file.priorities.wider().orElse(null) instanceof PriorityScale wider) {
+            file.isHeaderless = true;
+            file.read(content, headerTest);
+        } else if (file.priorities.widerScale().orElse(null) instanceof PriorityScale widerScale) {
             file = new LimitsFile(name);
             // Read again: the meaning of a numeric priority depends on the largest one, which is known only now.
-            file.priorities = wider;
-            file.read(content, header);
+            file.priorities = widerScale;
+            file.read(content, headerTest);
         }
         return file;
     }
 
     /** Returns the limits of the valid rows. */
-    public Limits limits() {
-        return new Limits(byMachine, errors().isEmpty());
+    public LimitTable limits() {
+        return new LimitTable(limitsByMachine, errors().isEmpty());
     }
 
     /** Returns the line number of the last row, or 0 if that row may be truncated. */
-    public int completeLines() {
-        return truncated ? 0 : lastLine;
+    public int completeLineCount() {
+        return isTruncated ? 0 : lastRowLine;
     }
 
     /**
      * Adds an error if this file looks like a partly saved copy of the file that it replaces: its last row is
      * incomplete, and it has no more lines than that file.
      *
-     * @param previousLines the {@link #completeLines} of the replaced file
+     * @param previousLineCount the {@link #completeLineCount} of the replaced file
      */
-    public void checkTruncation(int previousLines) {
-        if (truncated && lastLine <= previousLines) {
+    public void checkTruncation(int previousLineCount) {
+        if (isTruncated && lastRowLine <= previousLineCount) {
             error(
-                    lastLine,
+                    lastRowLine,
                     "the file ends within this row, so it may be half saved (if it is complete, add a line end)");
         }
     }
@@ -153,22 +153,22 @@ public final class LimitsFile extends ListFile {
      * if the integer that contains it, {@code faults}, is. A machine such as {@code ovens/left} is known if both its
      * parts are.
      */
-    public void warnOfUnknownNames(Set<String> known) {
-        Set<String> fields = known.stream().map(Limit::fieldOf).collect(Collectors.toSet());
-        names.forEach((tag, line) -> {
-            if (!fields.contains(Limit.fieldOf(tag))
-                    && !fields.contains(Limit.fieldOf(TagValues.wordOf(tag)))
-                    && Stream.of(tag.split("[.\\[]")).noneMatch(known::contains)
-                    && !known.containsAll(List.of(tag.split("/", 2)))) {
+    public void warnOfUnknownNames(Set<String> knownNames) {
+        Set<String> knownFields = knownNames.stream().map(Limit::fieldOf).collect(Collectors.toSet());
+        lineByName.forEach((tag, line) -> {
+            if (!knownFields.contains(Limit.fieldOf(tag))
+                    && !knownFields.contains(Limit.fieldOf(TagValues.wordOf(tag)))
+                    && Stream.of(tag.split("[.\\[]")).noneMatch(knownNames::contains)
+                    && !knownNames.containsAll(List.of(tag.split("/", 2)))) {
                 warning(line, "no sender of this alarm reads '" + tag + "' (check its spelling)");
             }
         });
     }
 
     /** Warns about each limit that its tag's type can never violate, and about each bit alarm on a numeric tag. */
-    public void warnOfTypes(TagRanges ranges) {
-        lines.forEach((limit, line) -> {
-            List<String> sides = ranges.unreachable(limit);
+    public void warnOfTypeMismatches(TagRanges ranges) {
+        lineByLimit.forEach((limit, line) -> {
+            List<String> sides = ranges.unreachableSides(limit);
             if (!sides.isEmpty()) {
                 String reason = Coverage.unreachableReason(sides);
                 warning(line, "'" + limit.key() + "' is blind: " + reason + " (correct the row or the type)");
@@ -184,47 +184,47 @@ public final class LimitsFile extends ListFile {
     public List<String> notes() {
         String meaning = "this is an alarm list, so a row without a limit rings while its tag or bit is set";
         return Stream.of(
-                        alarmList ? meaning : "",
-                        alarmList && headerless ? "it has no header, so each S7 bit address is a tag" : "",
-                        priorities.mapping().isEmpty() ? "" : "priorities: " + priorities.mapping())
+                        isAlarmList ? meaning : "",
+                        isAlarmList && isHeaderless ? "it has no header, so each S7 bit address is a tag" : "",
+                        priorities.describeMapping().isEmpty() ? "" : "priorities: " + priorities.describeMapping())
                 .filter(text -> !text.isEmpty())
                 .map(text -> name + ": note: " + text)
                 .toList();
     }
 
-    private void read(byte[] content, Predicate<Set<String>> header) {
+    private void read(byte[] content, Predicate<Set<String>> headerTest) {
         if (content.length > MAX_BYTES) {
             error(1, "it has more than " + (MAX_BYTES >> 20) + " MiB (divide it among several alarms)");
-        } else if (read(content, LimitColumns.HEADERS, header) == 0) {
+        } else if (read(content, LimitColumns.HEADERS, headerTest) == 0) {
             error(
                     1,
                     "no line has the headers 'tag' and 'low', 'high' or 'text' (give these to its columns, and save it as CSV)");
-        } else if (byMachine.isEmpty() && errors().isEmpty()) {
+        } else if (limitsByMachine.isEmpty() && errors().isEmpty()) {
             warning(1, "it has no limits");
         }
         // "1,500" counts as a decimal only if another number, such as "0,5", shows that the file uses that decimal
         // separator.
-        ambiguous.stream().filter(number -> !separators.contains(number.mark())).forEach(this::rejectAmbiguous);
+        ambiguousNumbers.stream().filter(number -> !decimalSeparators.contains(number.separator())).forEach(this::rejectAmbiguous);
         // A disabled row becomes a limit without bounds, which overrides the row for all machines.
-        for (Row row : disabled) {
+        for (Row row : disabledRows) {
             String tag = row.cells().getOrDefault("tag", "");
-            rowsOf(row).putIfAbsent(tag, Limit.of(tag, null, null, BigDecimal.ZERO, 0, "", ""));
+            limitsOfMachine(row).putIfAbsent(tag, Limit.of(tag, null, null, BigDecimal.ZERO, 0, "", ""));
         }
     }
 
     private void rejectAmbiguous(AmbiguousNumber number) {
         Row row = number.row();
         error(row.line(), "'" + number.cell() + "' may mean thousands (add a 0 to its decimals, or remove the mark)");
-        if (byMachine.get(row.cells().getOrDefault("machine", "")) instanceof Map<String, Limit> rows) {
-            rows.values().removeIf(limit -> limit.tag().equals(row.cells().get("tag")));
+        if (limitsByMachine.get(row.cells().getOrDefault("machine", "")) instanceof Map<String, Limit> machineLimits) {
+            machineLimits.values().removeIf(limit -> limit.tag().equals(row.cells().get("tag")));
         }
     }
 
-    private static boolean isHeader(Set<String> columns) {
-        return columns.contains("tag") && hasLimit(columns);
+    private static boolean isLimitsHeader(Set<String> columns) {
+        return columns.contains("tag") && hasLimitColumn(columns);
     }
 
-    private static boolean hasLimit(Set<String> columns) {
+    private static boolean hasLimitColumn(Set<String> columns) {
         return columns.stream().anyMatch(key -> key.endsWith("low") || key.endsWith("high"));
     }
 
@@ -235,13 +235,13 @@ public final class LimitsFile extends ListFile {
 
     @Override
     protected void onHeader(Map<String, Integer> indexes, List<String> header) {
-        LimitColumns.chooseLevels(indexes);
-        alarmList = !isHeader(indexes.keySet());
-        AlarmRows.chooseColumns(indexes, alarmList);
-        indexes.forEach((key, index) -> units.put(key, LimitColumns.unit(header.get(index))));
-        List<String> words = header.stream().map(this::headerKey).toList();
-        analogSheet = words.contains("fieldinfo") && !indexes.containsKey("bit");
-        priorities.detectDirection(indexes.get("priority") instanceof Integer index ? words.get(index) : "", words);
+        LimitColumns.reduceToTwoLevels(indexes);
+        isAlarmList = !isLimitsHeader(indexes.keySet());
+        AlarmRows.chooseColumns(indexes, isAlarmList);
+        indexes.forEach((key, index) -> unitByColumn.put(key, LimitColumns.unitOf(header.get(index))));
+        List<String> headerKeys = header.stream().map(this::headerKey).toList();
+        isAnalogSheet = headerKeys.contains("fieldinfo") && !indexes.containsKey("bit");
+        priorities.detectDirection(indexes.get("priority") instanceof Integer index ? headerKeys.get(index) : "", headerKeys);
         if (indexes.get("hysteresis") instanceof Integer index
                 && header.get(index).contains("%")) {
             warning(1, "'" + header.get(index) + "' counts in the unit of the value, not as a percentage of its limit");
@@ -250,7 +250,7 @@ public final class LimitsFile extends ListFile {
 
     @Override
     protected void onTruncated() {
-        truncated = true;
+        isTruncated = true;
     }
 
     /**
@@ -260,108 +260,108 @@ public final class LimitsFile extends ListFile {
     @Override
     protected void onRow(Row row) {
         Map<String, String> cells = row.cells();
-        lastLine = row.line();
-        if (alarmList) {
-            AlarmRows.clean(cells);
+        lastRowLine = row.line();
+        if (isAlarmList) {
+            AlarmRows.normalizeCells(cells);
         }
         // "-" means no value. A row whose limits are all "-" is disabled.
-        boolean hadLimit = hasLimit(cells.keySet());
+        boolean hadLimit = hasLimitColumn(cells.keySet());
         cells.entrySet()
                 .removeIf(cell -> cell.getValue().equals("-") && !cell.getKey().equals("machine"));
         String enabled = cells.getOrDefault("enabled", "yes").toLowerCase(Locale.ROOT);
-        if (row.comment()) {
-            if (hadLimit || alarmList) {
-                ignore(row, "a # at the start");
+        if (row.isComment()) {
+            if (hadLimit || isAlarmList) {
+                ignoreRow(row, "a # at the start");
             }
-        } else if (!ENABLED.getOrDefault(enabled, true) || (hadLimit && !hasLimit(cells.keySet()))) {
-            ignore(row, "disabled limits");
-            disabled.add(row);
-        } else if (hadLimit || (alarmList && cells.containsKey("tag"))) {
-            rowErrors = 0;
-            if (!ENABLED.containsKey(enabled)) {
+        } else if (!ENABLED_BY_WORD.getOrDefault(enabled, true) || (hadLimit && !hasLimitColumn(cells.keySet()))) {
+            ignoreRow(row, "disabled limits");
+            disabledRows.add(row);
+        } else if (hadLimit || (isAlarmList && cells.containsKey("tag"))) {
+            errorsInCurrentRow = 0;
+            if (!ENABLED_BY_WORD.containsKey(enabled)) {
                 warning(row.line(), "'" + enabled + "' is neither yes nor no, so this row is enabled");
             }
-            add(row);
+            addRow(row);
         } else {
-            ignore(row, alarmList ? "no tag" : "no limit");
+            ignoreRow(row, isAlarmList ? "no tag" : "no limit");
         }
     }
 
     /** Validates a row and adds up to two limits: the ordinary level and the more severe trip level. */
-    private void add(Row row) {
+    private void addRow(Row row) {
         Map<String, String> cells = row.cells();
         String tag = cells.getOrDefault("tag", "");
-        require(row, !row.surplus(), "it has more cells than the header (put quotes around a cell with a comma)");
-        require(row, !tag.isEmpty() && tag.length() <= 256 && !tag.contains("\n"), "it needs a tag of one short line");
-        require(row, cells.getOrDefault("bit", "0").matches("[0-9]{1,5}"), "its bit is not a number");
+        check(row, !row.hasExtraCells(), "it has more cells than the header (put quotes around a cell with a comma)");
+        check(row, !tag.isEmpty() && tag.length() <= 256 && !tag.contains("\n"), "it needs a tag of one short line");
+        check(row, cells.getOrDefault("bit", "0").matches("[0-9]{1,5}"), "its bit is not a number");
         Optional<Comparison> comparison =
-                hasLimit(cells.keySet()) ? Optional.of(Comparison.BEYOND) : AlarmRows.placeLimit(cells, analogSheet);
-        require(row, comparison.isPresent(), "its limit has no direction or no number (write it as in > 80 or = 5)");
-        BigDecimal hysteresis = Optional.ofNullable(number(row, "hysteresis")).orElse(BigDecimal.ZERO);
-        require(row, hysteresis.signum() >= 0, "the hysteresis is negative");
-        String priority = priority(row);
+                hasLimitColumn(cells.keySet()) ? Optional.of(Comparison.BEYOND) : AlarmRows.copyLimitToColumn(cells, isAnalogSheet);
+        check(row, comparison.isPresent(), "its limit has no direction or no number (write it as in > 80 or = 5)");
+        BigDecimal hysteresis = Optional.ofNullable(parseNumber(row, "hysteresis")).orElse(BigDecimal.ZERO);
+        check(row, hysteresis.signum() >= 0, "the hysteresis is negative");
+        String priority = parsePriority(row);
         String text = cells.getOrDefault("text", "");
-        require(row, text.length() <= MAX_TEXT, "the text has more than " + MAX_TEXT + " characters");
-        long delay = delay(row, "delay");
-        long clearDelay = delay(row, "clear delay");
+        check(row, text.length() <= MAX_TEXT_LENGTH, "the text has more than " + MAX_TEXT_LENGTH + " characters");
+        long delayMillis = parseDelayMillis(row, "delay");
+        long clearDelayMillis = parseDelayMillis(row, "clear delay");
         // The column "while" names a tag that must be true for the limit to apply, or false after "not" or "!".
-        String raw = cells.getOrDefault("while", "");
-        String condition = raw.replaceFirst("(?i)^(not |!)", "");
+        String whileCell = cells.getOrDefault("while", "");
+        String conditionTag = whileCell.replaceFirst("(?i)^(not |!)", "");
         List<Limit> levels = new ArrayList<>();
         for (String level : List.of("", "trip ")) {
             if (cells.containsKey(level + "low") || cells.containsKey(level + "high")) {
                 LimitTerms terms = new LimitTerms(
                         comparison.orElse(Comparison.BEYOND),
-                        condition.isEmpty() ? null : path(condition),
-                        !condition.equals(raw),
+                        conditionTag.isEmpty() ? null : parseTagPath(conditionTag),
+                        !conditionTag.equals(whileCell),
                         limitTag(row, level + "low"),
                         limitTag(row, level + "high"),
                         hysteresis,
-                        clearDelay);
-                BigDecimal low = terms.lowTag() == null ? number(row, level + "low") : null;
-                BigDecimal high = terms.highTag() == null ? number(row, level + "high") : null;
+                        clearDelayMillis);
+                BigDecimal low = terms.lowTag() == null ? parseNumber(row, level + "low") : null;
+                BigDecimal high = terms.highTag() == null ? parseNumber(row, level + "high") : null;
                 checkRange(row, low, high, hysteresis);
                 // A trip has high priority, unless it is the row's only level and the row sets a priority.
-                String urgency = level.isEmpty() || (levels.isEmpty() && !priority.isEmpty()) ? priority : "high";
-                levels.add(Limit.of(tag, low, high, hysteresis, delay, urgency, text)
-                        .with(level.strip(), terms));
+                String levelPriority = level.isEmpty() || (levels.isEmpty() && !priority.isEmpty()) ? priority : "high";
+                levels.add(Limit.of(tag, low, high, hysteresis, delayMillis, levelPriority, text)
+                        .withLevelAndTerms(level.strip(), terms));
             }
         }
-        Limit inner = levels.getFirst();
-        Limit outer = levels.getLast();
-        if ((Double.isFinite(inner.high()) && outer.high() < inner.high())
-                || (Double.isFinite(inner.low()) && outer.low() > inner.low())) {
+        Limit warningLevel = levels.getFirst();
+        Limit tripLevel = levels.getLast();
+        if ((Double.isFinite(warningLevel.high()) && tripLevel.high() < warningLevel.high())
+                || (Double.isFinite(warningLevel.low()) && tripLevel.low() > warningLevel.low())) {
             warning(row.line(), "'" + tag + "' trips before it warns (swap the two limits)");
         }
-        levels.forEach(limit -> put(row, limit));
+        levels.forEach(limit -> storeLimit(row, limit));
     }
 
     /**
      * Returns the row's priority from the column "priority", or else from "class". The result is empty if neither gives
      * one.
      */
-    private String priority(Row row) {
-        String raw = row.cells().getOrDefault("priority", "");
-        String level = priorities.level(raw);
-        require(row, level != null, "the priority '" + raw + "' is not high, medium, low or a number");
+    private String parsePriority(Row row) {
+        String cell = row.cells().getOrDefault("priority", "");
+        String level = priorities.levelOf(cell);
+        check(row, level != null, "the priority '" + cell + "' is not high, medium, low or a number");
         return level == null || level.isEmpty()
-                ? PRIORITIES.getOrDefault(normalize(row.cells().getOrDefault("class", "")), "")
+                ? PRIORITY_BY_WORD.getOrDefault(normalize(row.cells().getOrDefault("class", "")), "")
                 : level;
     }
 
     /** Returns the tag that supplies a limit, written in braces in the cell, or null for any other cell. */
     private static @Nullable TagPath limitTag(Row row, String column) {
         String cell = row.cells().getOrDefault(column, "");
-        return cell.startsWith("{") && cell.endsWith("}") ? path(cell) : null;
+        return cell.startsWith("{") && cell.endsWith("}") ? parseTagPath(cell) : null;
     }
 
-    private static TagPath path(String cell) {
+    private static TagPath parseTagPath(String cell) {
         return TagPath.of(cell.replaceAll("[{}\\n]", "").strip());
     }
 
     private void checkRange(Row row, @Nullable BigDecimal low, @Nullable BigDecimal high, BigDecimal hysteresis) {
-        if (low != null && high != null && require(row, low.compareTo(high) <= 0, "low is above high")) {
-            require(row, low.add(hysteresis).compareTo(high) <= 0, "the hysteresis is wider than from low to high");
+        if (low != null && high != null && check(row, low.compareTo(high) <= 0, "low is above high")) {
+            check(row, low.add(hysteresis).compareTo(high) <= 0, "the hysteresis is wider than from low to high");
         }
     }
 
@@ -369,45 +369,45 @@ public final class LimitsFile extends ListFile {
      * Stores the limit of a valid row. If the tag already has a limit, the new limit is distinguished by a key that
      * includes its trigger, such as "high 90".
      */
-    private void put(Row row, Limit limit) {
-        if (rowErrors == 0) {
+    private void storeLimit(Row row, Limit limit) {
+        if (errorsInCurrentRow == 0) {
             String tag = limit.tag();
-            names.putIfAbsent(row.cells().getOrDefault("machine", tag), row.line());
-            names.putIfAbsent(tag, row.line());
-            limit.terms().tags().forEach(other -> names.putIfAbsent(other.tag(), row.line()));
-            Limit first = rowsOf(row).get(limit.key());
+            lineByName.putIfAbsent(row.cells().getOrDefault("machine", tag), row.line());
+            lineByName.putIfAbsent(tag, row.line());
+            limit.terms().referencedTags().forEach(other -> lineByName.putIfAbsent(other.tag(), row.line()));
+            Limit existing = limitsOfMachine(row).get(limit.key());
             // A fault code, such as "= 5", always gets its trigger in its key, so that row order does not matter.
-            boolean plain = first == null && limit.terms().comparison() != Comparison.EQUAL;
-            Limit named = plain ? limit : limit.with((limit.level() + " " + limit.trigger()).strip(), limit.terms());
-            lines.putIfAbsent(named, row.line());
-            if (limit.equals(first)
-                    || rowsOf(row).putIfAbsent(named.key(), distinct.computeIfAbsent(named, _ -> named)) != null) {
-                ignore(row, "the tag and limit of an earlier row");
+            boolean keepsPlainKey = existing == null && limit.terms().comparison() != Comparison.EQUAL;
+            Limit keyedLimit = keepsPlainKey ? limit : limit.withLevelAndTerms((limit.level() + " " + limit.triggerText()).strip(), limit.terms());
+            lineByLimit.putIfAbsent(keyedLimit, row.line());
+            if (limit.equals(existing)
+                    || limitsOfMachine(row).putIfAbsent(keyedLimit.key(), internedLimits.computeIfAbsent(keyedLimit, _ -> keyedLimit)) != null) {
+                ignoreRow(row, "the tag and limit of an earlier row");
             }
         }
     }
 
-    private Map<String, Limit> rowsOf(Row row) {
-        return byMachine.computeIfAbsent(row.cells().getOrDefault("machine", ""), _ -> new LinkedHashMap<>());
+    private Map<String, Limit> limitsOfMachine(Row row) {
+        return limitsByMachine.computeIfAbsent(row.cells().getOrDefault("machine", ""), _ -> new LinkedHashMap<>());
     }
 
     /**
      * Returns the number in a column, or null if the cell is empty or invalid. An invalid cell is reported as an error.
      */
-    private @Nullable BigDecimal number(Row row, String column) {
+    private @Nullable BigDecimal parseNumber(Row row, String column) {
         String cell = row.cells().get(column);
         if (cell == null) {
             return null;
         }
-        Matcher number = NUMBER.matcher(cell);
-        if (!require(
-                row, number.matches(), "the " + column + " '" + cell + "' is not a plain number, as in 80 or -0.5")) {
+        Matcher matcher = NUMBER.matcher(cell);
+        if (!check(
+                row, matcher.matches(), "the " + column + " '" + cell + "' is not a plain number, as in 80 or -0.5")) {
             return null;
         }
-        if (THOUSANDS.matcher(cell).matches()) {
-            ambiguous.add(new AmbiguousNumber(row, cell, number.group(1)));
-        } else if (number.group(1) != null) {
-            separators.add(number.group(1));
+        if (AMBIGUOUS_NUMBER.matcher(cell).matches()) {
+            ambiguousNumbers.add(new AmbiguousNumber(row, cell, matcher.group(1)));
+        } else if (matcher.group(1) != null) {
+            decimalSeparators.add(matcher.group(1));
         }
         return new BigDecimal(cell.replace(',', '.'));
     }
@@ -415,19 +415,19 @@ public final class LimitsFile extends ListFile {
     /**
      * Returns a delay in milliseconds. A bare number takes its unit from the column's header, or else means seconds.
      */
-    private long delay(Row row, String column) {
+    private long parseDelayMillis(Row row, String column) {
         String raw = row.cells().getOrDefault(column, "0s");
-        String cell = Character.isDigit(raw.charAt(raw.length() - 1)) ? raw + units.get(column) : raw;
-        Matcher delay = DELAY.matcher(cell);
-        Integer unit = delay.matches() ? MILLIS.get(delay.group(2)) : null;
-        require(row, unit != null, "the " + column + " '" + cell + "' is not a duration, as in 500ms, 10s or 5m");
-        return unit == null ? 0 : Math.round(Double.parseDouble(delay.group(1).replace(',', '.')) * unit);
+        String cell = Character.isDigit(raw.charAt(raw.length() - 1)) ? raw + unitByColumn.get(column) : raw;
+        Matcher matcher = DELAY.matcher(cell);
+        Integer millisPerUnit = matcher.matches() ? MILLIS_BY_UNIT.get(matcher.group(2)) : null;
+        check(row, millisPerUnit != null, "the " + column + " '" + cell + "' is not a duration, as in 500ms, 10s or 5m");
+        return millisPerUnit == null ? 0 : Math.round(Double.parseDouble(matcher.group(1).replace(',', '.')) * millisPerUnit);
     }
 
     /** Reports an error for the row if the condition is false, and returns the condition. */
-    private boolean require(Row row, boolean condition, String message) {
+    private boolean check(Row row, boolean condition, String message) {
         if (!condition) {
-            rowErrors++;
+            errorsInCurrentRow++;
             error(row.line(), message);
         }
         return condition;

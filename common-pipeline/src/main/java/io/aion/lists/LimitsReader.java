@@ -18,18 +18,18 @@ public final class LimitsReader {
     /**
      * Returns the machine names from a connector's {@code machines} file, or an empty list if it has no readable one.
      */
-    public static List<String> machines(Path folder, Microservice service) {
+    public static List<String> readMachineNames(Path folder, Microservice service) {
         if (!(service.readyMade().orElse(null) instanceof ReadyMade connector
                 && connector.settings().get("machines") instanceof String name)) {
             return List.of();
         }
-        return MachineList.of(name, content(folder, name), connector).names();
+        return MachineList.of(name, readBytes(folder, name), connector).names();
     }
 
     /** Returns the content of a connector's list file, or an empty array if it can't be read. */
-    static byte[] content(Path folder, String name) {
+    static byte[] readBytes(Path folder, String name) {
         try (InputStream in =
-                Files.newInputStream(folder.resolve(name.replace("$(" + NamedFiles.VARIABLE + ")", ".")))) {
+                Files.newInputStream(folder.resolve(name.replace("$(" + NamedFiles.DIR_VARIABLE + ")", ".")))) {
             return in.readNBytes(LimitsFile.MAX_BYTES);
         } catch (IOException | InvalidPathException e) {
             return new byte[0];

@@ -27,20 +27,20 @@ import java.util.stream.Stream;
 public abstract class ListFile {
 
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
-    private static final Pattern OUTER_SPACE = Pattern.compile("(?U)^\\s+|\\s+$");
+    private static final Pattern SURROUNDING_SPACE = Pattern.compile("(?U)^\\s+|\\s+$");
     /**
      * Matches a Shift JIS kana or common kanji followed by the start of another character, which does not occur in
      * Western text.
      */
-    private static final Pattern SHIFT_JIS = Pattern.compile("(?s)[\\x81-\\x9F].?[\\x81-\\xFF]");
+    private static final Pattern SHIFT_JIS_BYTES = Pattern.compile("(?s)[\\x81-\\x9F].?[\\x81-\\xFF]");
 
     /** The file name as given in {@code services.yml}. */
     protected final String name;
 
     /**
-     * Whether the file has no header, so that {@link AlarmRows#impliedHeader} guesses the columns from its first row.
+     * Whether the file has no header, so that {@link AlarmRows#guessHeader} guesses the columns from its first row.
      */
-    boolean headerless;
+    boolean isHeaderless;
 
     /** The errors and warnings, in the order in which they were found. */
     private final List<String> faults = new ArrayList<>();
@@ -53,10 +53,10 @@ public abstract class ListFile {
      * A data row with content in at least one known column.
      *
      * @param cells the non-empty cells by column key
-     * @param comment whether the row starts with {@code #}
-     * @param surplus whether it has content beyond the header's last column
+     * @param isComment whether the row starts with {@code #}
+     * @param hasExtraCells whether it has content beyond the header's last column
      */
-    protected record Row(int line, Map<String, String> cells, boolean comment, boolean surplus) {}
+    protected record Row(int line, Map<String, String> cells, boolean isComment, boolean hasExtraCells) {}
 
     protected ListFile(String name) {
         this.name = name;
@@ -80,8 +80,8 @@ public abstract class ListFile {
     /** Returns warnings about the rows that are valid but ignored: one warning per reason, with the line numbers. */
     public List<String> ignoredRows() {
         List<String> warnings = new ArrayList<>();
-        ignoredRows.forEach((reason, runs) -> warnings.add(runs.entrySet().stream()
-                .map(run -> run.getKey() + (run.getValue() > run.getKey() ? "-" + run.getValue() : ""))
+        ignoredRows.forEach((reason, ranges) -> warnings.add(ranges.entrySet().stream()
+                .map(range -> range.getKey() + (range.getValue() > range.getKey() ? "-" + range.getValue() : ""))
                 .collect(Collectors.joining(
                         ", ", name + ": warning: AION ignores the lines with " + reason + ": ", ""))));
         return warnings;
@@ -116,19 +116,19 @@ public abstract class ListFile {
      * @return the line number of the header, or 0 if there is none
      */
     protected int read(byte[] content, Map<String, String> headers, Predicate<Set<String>> isHeader) {
-        Map<String, List<String>> known = new HashMap<>();
-        headers.forEach((key, words) -> known.put(key, List.of(words.split(" "))));
+        Map<String, List<String>> acceptedHeaders = new HashMap<>();
+        headers.forEach((key, words) -> acceptedHeaders.put(key, List.of(words.split(" "))));
         for (String text : decodings(content)) {
             // Remove NUL padding, the DOS end-of-file mark and byte order marks.
             List<String> lines =
                     List.of(text.replaceAll("[\\x00\\x1A\\uFEFF]", "").split("\r\n?|\n", -1));
             for (int i = 0; i < lines.size(); i++) {
                 for (char delimiter : ",;\t|".toCharArray()) {
-                    List<String> header = new ArrayList<>(cells(new CsvRows(delimiter), lines.get(i)));
-                    header.replaceAll(headerless && i == 0 ? AlarmRows::impliedHeader : cell -> cell);
-                    Map<String, Integer> indexes = columnIndexes(header, known);
+                    List<String> header = new ArrayList<>(splitCells(new CsvRows(delimiter), lines.get(i)));
+                    header.replaceAll(isHeaderless && i == 0 ? AlarmRows::guessHeader : cell -> cell);
+                    Map<String, Integer> indexes = columnIndexes(header, acceptedHeaders);
                     if (isHeader.test(indexes.keySet())) {
-                        readRows(lines, headerless ? 0 : i + 1, new CsvRows(delimiter), header, indexes);
+                        readRows(lines, isHeaderless ? 0 : i + 1, new CsvRows(delimiter), header, indexes);
                         return i + 1;
                     }
                 }
@@ -151,10 +151,10 @@ public abstract class ListFile {
      *
      * @param reason completes the phrase "the lines with"
      */
-    protected void ignore(Row row, String reason) {
-        TreeMap<Integer, Integer> runs = ignoredRows.computeIfAbsent(reason, _ -> new TreeMap<>());
-        boolean continues = !runs.isEmpty() && runs.lastEntry().getValue() == row.line() - 1;
-        runs.put(continues ? runs.lastKey() : row.line(), row.line());
+    protected void ignoreRow(Row row, String reason) {
+        TreeMap<Integer, Integer> ranges = ignoredRows.computeIfAbsent(reason, _ -> new TreeMap<>());
+        boolean extendsLastRange = !ranges.isEmpty() && ranges.lastEntry().getValue() == row.line() - 1;
+        ranges.put(extendsLastRange ? ranges.lastKey() : row.line(), row.line());
     }
 
     /**
@@ -168,23 +168,23 @@ public abstract class ListFile {
             List<String> texts = Stream.of("windows-1252", "windows-31j")
                     .map(charset -> new String(content, Charset.forName(charset)))
                     .toList();
-            boolean japanese = !texts.getLast().contains("\uFFFD")
-                    && SHIFT_JIS
+            boolean looksJapanese = !texts.getLast().contains("\uFFFD")
+                    && SHIFT_JIS_BYTES
                             .matcher(new String(content, StandardCharsets.ISO_8859_1))
                             .find();
-            return japanese ? texts.reversed() : texts;
+            return looksJapanese ? texts.reversed() : texts;
         }
     }
 
     /** Maps each column key to the index of the cell that has its most preferred header. */
     private Map<String, Integer> columnIndexes(List<String> cells, Map<String, List<String>> headers) {
-        List<String> words = cells.stream().map(this::headerKey).toList();
-        List<String> exact = cells.stream().map(ListFile::normalize).toList(); // "High" wins over "High (old)"
+        List<String> headerKeys = cells.stream().map(this::headerKey).toList();
+        List<String> exactHeaders = cells.stream().map(ListFile::normalize).toList(); // "High" wins over "High (old)"
         Map<String, Integer> indexes = new LinkedHashMap<>();
-        headers.forEach((key, known) -> known.stream()
-                .filter(words::contains)
+        headers.forEach((key, accepted) -> accepted.stream()
+                .filter(headerKeys::contains)
                 .findFirst()
-                .ifPresent(header -> indexes.put(key, (exact.contains(header) ? exact : words).indexOf(header))));
+                .ifPresent(header -> indexes.put(key, (exactHeaders.contains(header) ? exactHeaders : headerKeys).indexOf(header))));
         return indexes;
     }
 
@@ -198,44 +198,44 @@ public abstract class ListFile {
         onHeader(indexes, header);
         // The fewest cells in any row so far; 0 before the first row.
         int minCells = 0;
-        int line = headerLine;
+        int rowStartLine = headerLine;
         for (int i = headerLine; i < lines.size(); i++) {
-            line = csv.isWithinCell() ? line : i + 1;
-            List<String> cells = cells(csv, lines.get(i));
+            rowStartLine = csv.isInsideQuotes() ? rowStartLine : i + 1;
+            List<String> cells = splitCells(csv, lines.get(i));
             Map<String, String> row = new LinkedHashMap<>();
             indexes.forEach((key, index) -> row.put(key, index < cells.size() ? cells.get(index) : ""));
             row.values().removeIf(String::isEmpty);
             // Concatenated lists repeat their header.
-            boolean isHeader = indexes.values().stream()
+            boolean isRepeatedHeader = indexes.values().stream()
                     .allMatch(index ->
                             index < cells.size() && normalize(cells.get(index)).equals(normalize(header.get(index))));
-            for (int index = 0; index < cells.size() && !isHeader; index++) {
+            for (int index = 0; index < cells.size() && !isRepeatedHeader; index++) {
                 if (!cells.get(index).isEmpty()
                         && !ignoredColumns.containsKey(index)
                         && !indexes.containsValue(index)) {
-                    boolean named = index < header.size() && !header.get(index).isEmpty();
-                    ignoredColumns.put(index, named ? "'" + header.get(index) + "'" : "number " + (index + 1));
+                    boolean hasHeader = index < header.size() && !header.get(index).isEmpty();
+                    ignoredColumns.put(index, hasHeader ? "'" + header.get(index) + "'" : "number " + (index + 1));
                 }
             }
-            if (!row.isEmpty() && !isHeader) {
-                boolean comment = cells.getFirst().startsWith("#");
-                if (i == lines.size() - 1 && !comment && cells.size() < header.size() && minCells >= header.size()) {
+            if (!row.isEmpty() && !isRepeatedHeader) {
+                boolean isComment = cells.getFirst().startsWith("#");
+                if (i == lines.size() - 1 && !isComment && cells.size() < header.size() && minCells >= header.size()) {
                     onTruncated();
                 }
                 minCells = minCells == 0 ? cells.size() : Math.min(minCells, cells.size());
-                boolean surplus = cells.stream().skip(header.size()).anyMatch(cell -> !cell.isEmpty());
-                onRow(new Row(line, row, comment, surplus));
+                boolean hasExtraCells = cells.stream().skip(header.size()).anyMatch(cell -> !cell.isEmpty());
+                onRow(new Row(rowStartLine, row, isComment, hasExtraCells));
             }
         }
-        if (csv.isWithinCell()) {
-            error(line, "a quote is not closed");
+        if (csv.isInsideQuotes()) {
+            error(rowStartLine, "a quote is not closed");
         }
     }
 
     /** Splits a line into trimmed cells. It unwraps {@code ="007"}, which Excel writes to keep a value as text. */
-    private static List<String> cells(CsvRows csv, String line) {
+    private static List<String> splitCells(CsvRows csv, String line) {
         return csv.parseLine(line + "\n").stream()
-                .map(cell -> OUTER_SPACE.matcher(cell).replaceAll(""))
+                .map(cell -> SURROUNDING_SPACE.matcher(cell).replaceAll(""))
                 .map(cell -> cell.startsWith("=") ? cell.replaceFirst("^=\"(.*)\"$", "$1") : cell)
                 .toList();
     }

@@ -18,7 +18,7 @@ public final class MachineList extends ListFile {
 
     private static final int MAX_MACHINES = 500;
 
-    private final Map<String, SettingsSchema> columns = new LinkedHashMap<>();
+    private final Map<String, SettingsSchema> schemaByColumn = new LinkedHashMap<>();
     /** The key of the column with the machine's address. */
     private final String addressKey;
 
@@ -29,34 +29,34 @@ public final class MachineList extends ListFile {
 
     private MachineList(String name, SettingsSchema schema) {
         super(name);
-        columns.put("name", schema.at("propertyNames"));
-        columns.putAll(schema.at("additionalProperties").at("properties").children());
-        addressKey = schema.at("additionalProperties").texts("required").getFirst();
+        schemaByColumn.put("name", schema.child("propertyNames"));
+        schemaByColumn.putAll(schema.child("additionalProperties").child("properties").children());
+        addressKey = schema.child("additionalProperties").texts("required").getFirst();
     }
 
     /** Parses a machine list with the columns of the given connector. */
     public static MachineList of(String name, byte[] content, ReadyMade connector) {
         MachineList list = new MachineList(
-                name, ReadyMadeKeys.schema(connector.name()).at("properties").at("machines"));
+                name, ReadyMadeKeys.schema(connector.name()).child("properties").child("machines"));
         list.read(content);
         return list;
     }
 
     List<String> names() {
-        return names.stream().filter(one -> !one.isEmpty()).distinct().toList();
+        return names.stream().filter(machine -> !machine.isEmpty()).distinct().toList();
     }
 
     private void read(byte[] content) {
         Map<String, String> headers = new LinkedHashMap<>();
-        columns.forEach((key, column) -> headers.put(key, column.text("headers", "")));
-        int header = read(content, headers, found -> found.contains("name") && found.contains(addressKey));
-        if (header == 0) {
+        schemaByColumn.forEach((key, column) -> headers.put(key, column.text("headers", "")));
+        int headerLine = read(content, headers, columnKeys -> columnKeys.contains("name") && columnKeys.contains(addressKey));
+        if (headerLine == 0) {
             error(
                     1,
                     "no line has the headers 'name' and '" + addressKey
                             + "' (give these to its columns, and save it as CSV)");
         } else if (names.isEmpty() || names.size() > MAX_MACHINES) {
-            error(header, "it has " + names.size() + " machines (give a microservice 1 to " + MAX_MACHINES + ")");
+            error(headerLine, "it has " + names.size() + " machines (give a microservice 1 to " + MAX_MACHINES + ")");
         }
     }
 
@@ -65,35 +65,35 @@ public final class MachineList extends ListFile {
         if (row.cells().containsKey(addressKey)) {
             names.add(row.cells().getOrDefault("name", ""));
             checkMachine(row.line(), row.cells());
-        } else if (!row.comment()) {
+        } else if (!row.isComment()) {
             warning(row.line(), "this row has no " + addressKey + ", so it is left out");
         }
     }
 
     private void checkMachine(int line, Map<String, String> row) {
         row.putIfAbsent("name", "");
-        columns.forEach((key, column) -> {
+        schemaByColumn.forEach((key, column) -> {
             String cell = row.get(key);
-            String fault = cell == null ? "" : fault(cell, column);
-            if (!fault.isEmpty()) {
-                error(line, "the " + key + " '" + cell + "' " + fault);
+            String problem = cell == null ? "" : problemWith(cell, column);
+            if (!problem.isEmpty()) {
+                error(line, "the " + key + " '" + cell + "' " + problem);
             }
         });
         // The name must be unique. So must the rest of the row, which is the machine's full address.
         for (Object identity : new Object[] {row.remove("name"), row}) {
-            Integer first = firstLines.putIfAbsent(identity, line);
-            if (first != null) {
+            Integer firstLine = firstLines.putIfAbsent(identity, line);
+            if (firstLine != null) {
                 error(
                         line,
-                        "line " + first + " has that " + (identity instanceof Map ? "address" : "name") + " already");
+                        "line " + firstLine + " has that " + (identity instanceof Map ? "address" : "name") + " already");
             }
         }
     }
 
     /** Returns the reason why a cell is invalid, or an empty string if it is valid. */
-    private static String fault(String cell, SettingsSchema column) {
+    private static String problemWith(String cell, SettingsSchema column) {
         if (column.text("type", "").equals("string")) {
-            return column.rule("").problem(cell);
+            return column.textRule("").problem(cell);
         }
         int min = column.number("minimum", 0);
         int max = column.number("maximum", 0);

@@ -29,11 +29,11 @@ public final class TagList extends ListFile {
     private static final int MAX_TAGS = 20_000;
 
     /** The name and scope of each tag so far, to detect duplicates. */
-    private final Set<List<String>> names = new HashSet<>();
+    private final Set<List<String>> seenTags = new HashSet<>();
 
-    private final Map<String, String> units = new HashMap<>();
-    private final Map<Object, Pattern> formats = new HashMap<>();
-    private int validTags;
+    private final Map<String, String> unitByField = new HashMap<>();
+    private final Map<Object, Pattern> formatByColumn = new HashMap<>();
+    private int validTagCount;
 
     private TagList(String name) {
         super(name);
@@ -45,18 +45,18 @@ public final class TagList extends ListFile {
      */
     public static TagList of(String name, byte[] content, ReadyMade connector) {
         Map<String, String> headers = new HashMap<>();
-        SettingsSchema read =
-                ReadyMadeKeys.schema(connector.name()).at("properties").at("read");
-        read.at("headers").keywords().forEach((key, words) -> headers.put(key.toString(), words.toString()));
+        SettingsSchema readSchema =
+                ReadyMadeKeys.schema(connector.name()).child("properties").child("read");
+        readSchema.child("headers").keywords().forEach((key, words) -> headers.put(key.toString(), words.toString()));
         TagList list = new TagList(name);
         // The empty alternative in each pattern allows an empty cell.
-        read.at("cells").keywords().forEach((key, format) -> list.formats.put(key, Pattern.compile("(?iU)|" + format)));
-        if (list.read(content, headers, found -> found.contains("name") && hasAddress(found)) == 0) {
-            list.fatal("no line has the headers 'name' and 'address' (give these to its columns, and save it as CSV)");
-        } else if (list.validTags == 0) {
-            list.fatal("it has no tag that " + connector.name() + " can read (correct its addresses and types)");
-        } else if (list.validTags > MAX_TAGS) {
-            list.fatal("it has more than " + MAX_TAGS + " tags (divide them among several microservices)");
+        readSchema.child("cells").keywords().forEach((key, format) -> list.formatByColumn.put(key, Pattern.compile("(?iU)|" + format)));
+        if (list.read(content, headers, columns -> columns.contains("name") && hasAddress(columns)) == 0) {
+            list.fatalError("no line has the headers 'name' and 'address' (give these to its columns, and save it as CSV)");
+        } else if (list.validTagCount == 0) {
+            list.fatalError("it has no tag that " + connector.name() + " can read (correct its addresses and types)");
+        } else if (list.validTagCount > MAX_TAGS) {
+            list.fatalError("it has more than " + MAX_TAGS + " tags (divide them among several microservices)");
         }
         return list;
     }
@@ -64,23 +64,23 @@ public final class TagList extends ListFile {
     /**
      * Returns the engineering unit of each field in a connector's tag list, or an empty map if it has no readable list.
      */
-    public static Map<String, String> units(Path folder, ReadyMade connector) {
+    public static Map<String, String> readUnits(Path folder, ReadyMade connector) {
         if (!(connector.has(Trait.REACHES_MACHINE) && connector.settings().get("read") instanceof String name)) {
             return Map.of();
         }
         try (InputStream in =
-                Files.newInputStream(folder.resolve(name.replace("$(" + NamedFiles.VARIABLE + ")", ".")))) {
-            return of(name, in.readNBytes(LimitsFile.MAX_BYTES), connector).units;
+                Files.newInputStream(folder.resolve(name.replace("$(" + NamedFiles.DIR_VARIABLE + ")", ".")))) {
+            return of(name, in.readNBytes(LimitsFile.MAX_BYTES), connector).unitByField;
         } catch (IOException | InvalidPathException e) {
             return Map.of();
         }
     }
 
-    private void fatal(String message) {
+    private void fatalError(String message) {
         super.error(1, message);
     }
 
-    /** Downgrades the parser's errors to warnings. Only {@link #fatal} reports an error. */
+    /** Downgrades the parser's errors to warnings. Only {@link #fatalError} reports an error. */
     @Override
     protected void error(int line, String message) {
         warning(line, message);
@@ -98,29 +98,29 @@ public final class TagList extends ListFile {
     protected void onRow(Row row) {
         Map<String, String> cells = row.cells();
         String tag = cells.getOrDefault("name", "");
-        units.putIfAbsent(Limit.fieldOf(tag), cells.getOrDefault("unit", ""));
+        unitByField.putIfAbsent(Limit.fieldOf(tag), cells.getOrDefault("unit", ""));
         if (tag.isEmpty() || !hasAddress(cells.keySet())) {
-            ignore(row, "no name or no address");
+            ignoreRow(row, "no name or no address");
         } else if (normalize(cells.getOrDefault("scale", "")).equals("squareroot")) {
-            ignore(row, "square root scaling");
-        } else if (cells.containsKey("address") && !names.add(List.of(tag, cells.getOrDefault("scope", "")))) {
-            ignore(row, "the name of an earlier row");
-        } else if (cells.getOrDefault("address", "").contains(" ") || isWellFormed(row)) {
+            ignoreRow(row, "square root scaling");
+        } else if (cells.containsKey("address") && !seenTags.add(List.of(tag, cells.getOrDefault("scope", "")))) {
+            ignoreRow(row, "the name of an earlier row");
+        } else if (cells.getOrDefault("address", "").contains(" ") || checkFormats(row)) {
             // An address with a space, such as "40001 REAL", may have its own type, so its row is not checked.
-            validTags++;
+            validTagCount++;
         }
     }
 
     /** Returns whether all cells match their column's format. Otherwise records the row as ignored. */
-    private boolean isWellFormed(Row row) {
-        List<Object> unknown = formats.entrySet().stream()
+    private boolean checkFormats(Row row) {
+        List<Object> invalidColumns = formatByColumn.entrySet().stream()
                 .filter(format -> !format.getValue()
                         .matcher(row.cells().getOrDefault(format.getKey(), "").replace(" ", ""))
                         .matches())
                 .map(Map.Entry::getKey)
                 .toList();
-        unknown.forEach(column -> ignore(row, "an unknown " + column));
-        return unknown.isEmpty();
+        invalidColumns.forEach(column -> ignoreRow(row, "an unknown " + column));
+        return invalidColumns.isEmpty();
     }
 
     private static boolean hasAddress(Set<String> columns) {

@@ -25,13 +25,13 @@ import java.util.regex.Pattern;
 public final class TagRanges extends ListFile {
 
     /** Matches a PLC data type, alone or after an address and a space. */
-    private static final Pattern TYPE =
+    private static final Pattern DATA_TYPE =
             Pattern.compile("(?i)(?:.* )?(?:BOOL|BOOLEAN|BYTE|D?WORD|U?[SD]?INT|U?INT(?:16|32)|L?REAL)");
 
-    private static final Set<String> SCALING = Set.of("factor", "divisor", "scale", "valueOffset", "offset");
+    private static final Set<String> SCALING_COLUMNS = Set.of("factor", "divisor", "scale", "valueOffset", "offset");
 
     /** The data type of each field; empty if unknown. */
-    private final Map<String, String> types = new HashMap<>();
+    private final Map<String, String> typeByField = new HashMap<>();
 
     private TagRanges() {
         super("");
@@ -45,74 +45,74 @@ public final class TagRanges extends ListFile {
         TagRanges ranges = new TagRanges();
         for (Microservice sender : new SourceGraph(file).senders(alarm)) {
             ReadyMade connector = sender.readyMade()
-                    .filter(one -> one.has(Trait.REACHES_MACHINE))
+                    .filter(readyMade -> readyMade.has(Trait.REACHES_MACHINE))
                     .orElse(null);
             if (connector == null || sender.setting("units").contains("read=")) {
                 return new TagRanges();
             }
-            if (connector.settings().get("read") instanceof Map<?, ?> inline) {
-                inline.forEach((tag, address) -> ranges.add(tag.toString(), address.toString()));
-            } else if (connector.settings().get("read") instanceof String list) {
+            if (connector.settings().get("read") instanceof Map<?, ?> inlineTags) {
+                inlineTags.forEach((tag, address) -> ranges.recordType(tag.toString(), address.toString()));
+            } else if (connector.settings().get("read") instanceof String tagListFile) {
                 Map<String, String> headers = new HashMap<>();
                 ReadyMadeKeys.schema(connector.name())
-                        .at("properties")
-                        .at("read")
-                        .at("headers")
+                        .child("properties")
+                        .child("read")
+                        .child("headers")
                         .keywords()
                         .forEach((key, words) -> headers.put(key.toString(), words.toString()));
                 ranges.read(
-                        LimitsReader.content(folder, list),
+                        LimitsReader.readBytes(folder, tagListFile),
                         headers,
-                        found -> found.contains("name") && found.size() > 1);
+                        columns -> columns.contains("name") && columns.size() > 1);
             }
         }
         return ranges;
     }
 
     /** Returns the sides of a limit, {@code low} or {@code high}, that no value of its tag can violate. */
-    public List<String> unreachable(Limit limit) {
-        String type = types.getOrDefault(limit.field(), "");
+    public List<String> unreachableSides(Limit limit) {
+        String type = typeByField.getOrDefault(limit.field(), "");
         // A tag such as "faults bit 3" selects one bit of an integer (a word), and so is false or true. A bit beyond
         // the width of the word is never set.
         if (type.isEmpty() && limit.path().word() instanceof TagPath word && isNumber(word.field())) {
-            return limit.path().bit() < bits(types.getOrDefault(word.field(), ""))
-                    ? limit.unreachable(false, true)
+            return limit.path().bit() < bitWidth(typeByField.getOrDefault(word.field(), ""))
+                    ? limit.unreachableSides(false, true)
                     : List.of("high");
         }
         if (type.startsWith("BOOL")) {
-            return limit.unreachable(false, true);
+            return limit.unreachableSides(false, true);
         }
         // The number of values of an integer type. It is 1 for any other type, whose range is not checked.
-        long count = 1L << bits(type);
-        long min = type.contains("INT") && !type.startsWith("U") ? -count / 2 : 0;
-        return count == 1 ? List.of() : limit.unreachable(min, min + count - 1);
+        long valueCount = 1L << bitWidth(type);
+        long min = type.contains("INT") && !type.startsWith("U") ? -valueCount / 2 : 0;
+        return valueCount == 1 ? List.of() : limit.unreachableSides(min, min + valueCount - 1);
     }
 
     boolean isNumber(String field) {
-        return types.get(field) instanceof String type && !type.isEmpty() && !type.startsWith("BOOL");
+        return typeByField.get(field) instanceof String type && !type.isEmpty() && !type.startsWith("BOOL");
     }
 
     @Override
     protected void onRow(Row row) {
         Map<String, String> cells = row.cells();
         // An address with * or a space may carry its own factor or type.
-        boolean unscaled = Collections.disjoint(cells.keySet(), SCALING)
+        boolean isUnscaled = Collections.disjoint(cells.keySet(), SCALING_COLUMNS)
                 && !cells.getOrDefault("address", "").matches(".*[* ].*");
-        add(
+        recordType(
                 cells.getOrDefault("name", ""),
-                unscaled ? cells.getOrDefault("type", "").replace(' ', '_') : "");
+                isUnscaled ? cells.getOrDefault("type", "").replace(' ', '_') : "");
     }
 
     /** Records the type at the end of an address. A tag with conflicting types counts as unknown. */
-    private void add(String tag, String address) {
-        String type = TYPE.matcher(address).matches()
+    private void recordType(String tag, String address) {
+        String type = DATA_TYPE.matcher(address).matches()
                 ? address.substring(address.lastIndexOf(' ') + 1).toUpperCase(Locale.ROOT)
                 : "";
-        types.merge(Limit.fieldOf(tag), type, (one, other) -> one.equals(other) ? one : "");
+        typeByField.merge(Limit.fieldOf(tag), type, (existing, added) -> existing.equals(added) ? existing : "");
     }
 
     /** Returns the width of an integer type in bits, or 0 for any other type. */
-    private static int bits(String type) {
+    private static int bitWidth(String type) {
         return switch (type) {
             case "BYTE", "SINT", "USINT" -> 8;
             case "WORD", "INT", "UINT", "INT16", "UINT16" -> 16;

@@ -18,7 +18,7 @@ public final class ContentHash {
 
     /** Returns the hash of the bytes. */
     public static String of(byte[] content) {
-        return HexFormat.of().formatHex(digest("SHA-256").digest(content));
+        return HexFormat.of().formatHex(newDigest("SHA-256").digest(content));
     }
 
     /** Returns the hash of the text in UTF-8. */
@@ -28,7 +28,7 @@ public final class ContentHash {
 
     /** Returns the hash of a file without loading it into memory. */
     public static String of(Path file) throws IOException {
-        MessageDigest digest = digest("SHA-256");
+        MessageDigest digest = newDigest("SHA-256");
         try (InputStream in = Files.newInputStream(file);
                 OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             in.transferTo(out);
@@ -42,7 +42,7 @@ public final class ContentHash {
     }
 
     /** Creates a digest for an algorithm that every JDK provides. */
-    public static MessageDigest digest(String algorithm) {
+    public static MessageDigest newDigest(String algorithm) {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {

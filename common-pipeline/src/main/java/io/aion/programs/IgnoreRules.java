@@ -16,9 +16,9 @@ final class IgnoreRules {
     /** Matches one glob element: a double star, a character class, or a single character that may be escaped. */
     private static final Pattern TOKEN = Pattern.compile("\\*\\*/?|\\[\\^?[\\w.-]+]|\\\\?.");
 
-    private record Rule(Pattern paths, boolean ignores) {}
+    private record IgnorePattern(Pattern regex, boolean ignores) {}
 
-    private final List<Rule> rules = new ArrayList<>();
+    private final List<IgnorePattern> patterns = new ArrayList<>();
 
     /**
      * Parses the content of a {@code .dockerignore}.
@@ -27,30 +27,30 @@ final class IgnoreRules {
      */
     IgnoreRules(String text) {
         for (String line : text.replace("\uFEFF", "").lines().toList()) {
-            boolean exception = line.strip().startsWith("!");
-            String pattern = line.strip().substring(exception ? 1 : 0).strip().replaceAll("^(\\.?/)+|/+$", "");
+            boolean isNegated = line.strip().startsWith("!");
+            String pattern = line.strip().substring(isNegated ? 1 : 0).strip().replaceAll("^(\\.?/)+|/+$", "");
             if (!pattern.isEmpty() && !line.startsWith("#")) {
-                String regex = TOKEN.matcher(pattern).replaceAll(token -> Matcher.quoteReplacement(regex(token)));
-                rules.add(new Rule(Pattern.compile(regex + "(/.*)?"), !exception));
+                String regex = TOKEN.matcher(pattern).replaceAll(token -> Matcher.quoteReplacement(toRegex(token)));
+                patterns.add(new IgnorePattern(Pattern.compile(regex + "(/.*)?"), !isNegated));
             }
         }
     }
 
     boolean ignores(String path) {
         // The last matching pattern decides.
-        return rules.reversed().stream()
-                .filter(rule -> rule.paths().matcher(path).matches())
+        return patterns.reversed().stream()
+                .filter(pattern -> pattern.regex().matcher(path).matches())
                 .findFirst()
-                .filter(Rule::ignores)
+                .filter(IgnorePattern::ignores)
                 .isPresent();
     }
 
     /** Returns whether there are negated patterns, so that an ignored folder may contain included files. */
-    boolean hasExceptions() {
-        return rules.stream().anyMatch(rule -> !rule.ignores());
+    boolean hasNegations() {
+        return patterns.stream().anyMatch(pattern -> !pattern.ignores());
     }
 
-    private static String regex(MatchResult match) {
+    private static String toRegex(MatchResult match) {
         String token = match.group();
         return switch (token) {
             case "**/" -> "(.*/)?";

@@ -26,7 +26,7 @@ public record ProgramManifest(List<ProgramFile> files) {
     public static final int MAX_BYTES = 8 << 20;
 
     /** Matches a line: the hash, the size, {@code x} for an executable file or else {@code -}, and the path. */
-    private static final Pattern LINE = Pattern.compile("(?s)(" + ProgramPins.ID + ") (\\d{1,14}) ([x-]) (.+)");
+    private static final Pattern LINE = Pattern.compile("(?s)(" + ProgramPins.VERSION_ID + ") (\\d{1,14}) ([x-]) (.+)");
 
     /**
      * One file of a manifest.
@@ -48,23 +48,23 @@ public record ProgramManifest(List<ProgramFile> files) {
     }
 
     /**
-     * Parses the format of {@link #text}.
+     * Parses the format of {@link #toBytes}.
      *
      * @throws IOException if a line is malformed or its path leaves the folder
      */
-    public static ProgramManifest read(byte[] text) throws IOException {
+    public static ProgramManifest parse(byte[] content) throws IOException {
         List<ProgramFile> files = new ArrayList<>();
-        for (String line : new String(text, StandardCharsets.UTF_8).lines().toList()) {
-            Matcher file = LINE.matcher(line);
-            if (!file.matches() || !isValidPath(file.group(4))) {
+        for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
+            Matcher matcher = LINE.matcher(line);
+            if (!matcher.matches() || !isValidPath(matcher.group(4))) {
                 throw new IOException(
                         "line " + (files.size() + 1) + " of its list of files names no file inside the folder");
             }
             files.add(new ProgramFile(
-                    file.group(4),
-                    file.group(1),
-                    Long.parseLong(file.group(2)),
-                    file.group(3).equals("x")));
+                    matcher.group(4),
+                    matcher.group(1),
+                    Long.parseLong(matcher.group(2)),
+                    matcher.group(3).equals("x")));
         }
         return new ProgramManifest(files);
     }
@@ -79,7 +79,7 @@ public record ProgramManifest(List<ProgramFile> files) {
     }
 
     /** Serializes the manifest with one line per file. */
-    public byte[] text() {
+    public byte[] toBytes() {
         return files.stream()
                 .map(file -> file.hash() + " " + file.size() + (file.executable() ? " x " : " - ") + file.path() + "\n")
                 .collect(Collectors.joining())
@@ -88,6 +88,6 @@ public record ProgramManifest(List<ProgramFile> files) {
 
     /** Returns the ID of this version, which is the hash of the manifest. */
     public String id() {
-        return ContentHash.of(text());
+        return ContentHash.of(toBytes());
     }
 }

@@ -24,20 +24,20 @@ public final class Backpressure {
      *
      * @param device the receiver's device, or empty for this one
      */
-    public Set<String> senders(String device, String receiver) {
+    public Set<String> upstreamSenders(String device, String receiver) {
         Set<String> senders = new TreeSet<>();
         edges.stream()
                 .filter(edge -> edge.device().equals(device) && edge.target().equals(receiver))
                 .forEach(edge -> senders.add(edge.source()));
-        return reachable(senders, Edge::target, Edge::source);
+        return addReachable(senders, Edge::target, Edge::source);
     }
 
     /**
      * Returns the alarm-raising microservices that stop receiving kanban when the receiver's queue is full, because
-     * they are among the {@link #senders} or downstream of them.
+     * they are among the {@link #upstreamSenders} or downstream of them.
      */
-    public List<String> blindAlarms(String device, String receiver) {
-        return reachable(senders(device, receiver), Edge::source, Edge::target).stream()
+    public List<String> blockedAlarms(String device, String receiver) {
+        return addReachable(upstreamSenders(device, receiver), Edge::source, Edge::target).stream()
                 .filter(this::isAlarm)
                 .toList();
     }
@@ -51,9 +51,9 @@ public final class Backpressure {
         return file.microservices().values().stream()
                 .filter(service -> !service.isRule() && !service.dropsOldest())
                 .map(Microservice::name)
-                .filter(name -> !blindAlarms("", name).isEmpty()
-                        && senders("", name).stream().noneMatch(this::isAlarm)
-                        && reachable(new TreeSet<>(Set.of(name)), Edge::source, Edge::target).stream()
+                .filter(name -> !blockedAlarms("", name).isEmpty()
+                        && upstreamSenders("", name).stream().noneMatch(this::isAlarm)
+                        && addReachable(new TreeSet<>(Set.of(name)), Edge::source, Edge::target).stream()
                                 .noneMatch(this::isAlarm))
                 .toList();
     }
@@ -68,16 +68,16 @@ public final class Backpressure {
      * Adds to the set every service that can be reached from it over local edges, and returns the same set. The edges
      * are followed downstream if {@code from} is an edge's source, and upstream if it is the target.
      */
-    private Set<String> reachable(Set<String> found, Function<Edge, String> from, Function<Edge, String> to) {
-        int before = -1;
-        while (found.size() > before) {
-            before = found.size();
+    private Set<String> addReachable(Set<String> services, Function<Edge, String> from, Function<Edge, String> to) {
+        int previousSize = -1;
+        while (services.size() > previousSize) {
+            previousSize = services.size();
             for (Edge edge : edges) {
-                if (edge.device().isEmpty() && found.contains(from.apply(edge))) {
-                    found.add(to.apply(edge));
+                if (edge.device().isEmpty() && services.contains(from.apply(edge))) {
+                    services.add(to.apply(edge));
                 }
             }
         }
-        return found;
+        return services;
     }
 }

@@ -7,18 +7,18 @@ import io.aion.topology.Names;
  *
  * @param device the target device, or empty for this one
  * @param service the next service
- * @param number the instance number of that service, from 1
+ * @param instanceNumber the instance number of that service, from 1
  * @param urgent whether the kanban overtakes others on the way to that device
  */
-public record Destination(String device, String service, int number, boolean urgent) {
+public record Destination(String device, String service, int instanceNumber, boolean urgent) {
 
     /** Creates a destination with normal priority. */
-    public Destination(String device, String service, int number) {
-        this(device, service, number, false);
+    public Destination(String device, String service, int instanceNumber) {
+        this(device, service, instanceNumber, false);
     }
 
     /** Returns whether the destination is on this device. */
-    public boolean local() {
+    public boolean isLocal() {
         return device.isEmpty();
     }
 
@@ -27,11 +27,11 @@ public record Destination(String device, String service, int number, boolean urg
      * urgent.
      */
     public Destination withNormalPriority() {
-        return new Destination(device, service, number);
+        return new Destination(device, service, instanceNumber);
     }
 
     /** Returns the queue for this destination. */
     public String queue() {
-        return local() ? Names.beforeQueue(service, number) : Names.deviceQueue(device, service, number, urgent);
+        return isLocal() ? Names.beforeQueue(service, instanceNumber) : Names.deviceQueue(device, service, instanceNumber, urgent);
     }
 }

@@ -39,14 +39,14 @@ public final class InstanceRoutes {
      *
      * @param service the service that finished it; an unknown one has no destinations
      * @param key its connection key; empty means {@code default}
-     * @param number the instance that finished it, from 1; an unknown one has no destinations
+     * @param instanceNumber the instance that finished it, from 1; an unknown one has no destinations
      */
-    public List<Destination> targets(String service, String key, int number) {
+    public List<Destination> destinations(String service, String key, int instanceNumber) {
         Microservice source = file.microservices().get(service);
-        if (source == null || number < 1 || number > source.scale()) {
+        if (source == null || instanceNumber < 1 || instanceNumber > source.scale()) {
             return List.of();
         }
-        return List.copyOf(resolve(matchingEntry(source, key).orElse(List.of()), number));
+        return List.copyOf(resolve(matchingEntry(source, key).orElse(List.of()), instanceNumber));
     }
 
     /**
@@ -63,19 +63,19 @@ public final class InstanceRoutes {
      * Returns how many instances receive a kanban from the given instance, for each entry of {@code nextService},
      * sorted by key.
      */
-    public Map<String, Integer> readers(Microservice sender, int number) {
-        Map<String, Integer> readers = new TreeMap<>();
+    public Map<String, Integer> receiverCounts(Microservice sender, int instanceNumber) {
+        Map<String, Integer> counts = new TreeMap<>();
         sender.nextService()
-                .forEach((key, entry) -> readers.put(key, resolve(entry, number).size()));
-        return readers;
+                .forEach((key, entry) -> counts.put(key, resolve(entry, instanceNumber).size()));
+        return counts;
     }
 
     private boolean allInMemory(List<Next> targets) {
         return !targets.isEmpty()
                 && targets.stream().allMatch(next -> {
                     Microservice target = file.microservices().get(next.name());
-                    boolean local = next.device().isEmpty() || next.device().equals(file.deviceName());
-                    return local && target != null && target.inMemory() && target.hasQueue();
+                    boolean isLocal = next.device().isEmpty() || next.device().equals(file.deviceName());
+                    return isLocal && target != null && target.inMemory() && target.hasQueue();
                 });
     }
 
@@ -85,16 +85,16 @@ public final class InstanceRoutes {
      * targets.
      */
     private static Optional<List<Next>> matchingEntry(Microservice source, String key) {
-        List<Next> exact = source.nextService().get(key.isEmpty() ? Kanban.DEFAULT_KEY : key);
-        if (exact == null && source.keysOnRequest().contains(key)) {
+        List<Next> exactEntry = source.nextService().get(key.isEmpty() ? Kanban.DEFAULT_KEY : key);
+        if (exactEntry == null && source.optInKeys().contains(key)) {
             return Optional.of(List.of());
         }
-        return Optional.ofNullable(exact == null ? source.nextService().get(Kanban.DEFAULT_KEY) : exact);
+        return Optional.ofNullable(exactEntry == null ? source.nextService().get(Kanban.DEFAULT_KEY) : exactEntry);
     }
 
     /** Returns the destinations of the entry for exactly this key, without falling back to {@code default}. */
-    public List<Destination> entry(Microservice source, String key, int number) {
-        return List.copyOf(resolve(source.nextService().getOrDefault(key, List.of()), number));
+    public List<Destination> destinationsOfEntry(Microservice source, String key, int instanceNumber) {
+        return List.copyOf(resolve(source.nextService().getOrDefault(key, List.of()), instanceNumber));
     }
 
     /**
@@ -117,7 +117,7 @@ public final class InstanceRoutes {
     }
 
     /** Returns the other devices in the file, which a kanban may address by name. */
-    public Set<String> devices() {
+    public Set<String> otherDevices() {
         Set<String> others = new LinkedHashSet<>(file.devices().keySet());
         others.remove(file.deviceName());
         return others;
@@ -129,7 +129,7 @@ public final class InstanceRoutes {
     }
 
     /** Returns whether any microservice on this device sends kanban to the service. */
-    public boolean receives(Microservice service) {
+    public boolean hasLocalSender(Microservice service) {
         return service.hasQueue()
                 && edges().stream()
                         .anyMatch(
@@ -137,7 +137,7 @@ public final class InstanceRoutes {
     }
 
     /** Returns whether the service is started on demand, when a kanban is waiting for it. */
-    public static boolean startedByKanban(Microservice service) {
+    public static boolean isStartedByKanban(Microservice service) {
         return service.hasQueue() && !service.startup() && service.interval().isEmpty();
     }
 
@@ -146,20 +146,20 @@ public final class InstanceRoutes {
      * instance with the sender's number. A number above the receiver's scale wraps around. Skips local services without
      * a queue.
      */
-    private Set<Destination> resolve(List<Next> entry, int number) {
+    private Set<Destination> resolve(List<Next> entry, int instanceNumber) {
         Set<Destination> targets = new LinkedHashSet<>();
         for (Next next : entry) {
-            boolean local = next.device().isEmpty() || next.device().equals(file.deviceName());
-            if (!local) {
+            boolean isLocal = next.device().isEmpty() || next.device().equals(file.deviceName());
+            if (!isLocal) {
                 // The scale on the other device is unknown here. That device maps the number on arrival.
-                int to = next.pattern() == Pattern.FIRST ? 1 : number;
-                targets.add(new Destination(next.device(), next.name(), to, next.urgent()));
+                int targetNumber = next.pattern() == Pattern.FIRST ? 1 : instanceNumber;
+                targets.add(new Destination(next.device(), next.name(), targetNumber, next.urgent()));
                 continue;
             }
             Microservice target = file.microservices().get(next.name());
             if (target != null && target.hasQueue()) {
-                int to = next.pattern() == Pattern.FIRST ? 1 : InstanceNumbers.sameOrWrapped(number, target.scale());
-                targets.add(new Destination("", next.name(), to));
+                int targetNumber = next.pattern() == Pattern.FIRST ? 1 : InstanceNumbers.sameOrWrapped(instanceNumber, target.scale());
+                targets.add(new Destination("", next.name(), targetNumber));
             }
         }
         return targets;

@@ -29,23 +29,23 @@ final class AlarmEntry {
         CLEARED,
         SHELVED;
 
-        private final String word = name().toLowerCase(Locale.ROOT);
+        private final String storedName = name().toLowerCase(Locale.ROOT);
 
-        String word() {
-            return word;
+        String storedName() {
+            return storedName;
         }
     }
 
     /** The field in a limit alarm's kanban that says which limit is violated, such as {@link Limit#HIGH}. */
-    static final String SIDE = "side";
+    static final String SIDE_FIELD = "side";
 
     Phase phase;
     /** The fields that identify the series, such as its machine and tag. */
     Map<String, Object> group;
     /** The stored state of the {@link SourceClock}. */
-    Map<String, @Nullable Object> clock;
+    Map<String, @Nullable Object> clockState;
     /** The event time of the last kanban, or {@link Long#MIN_VALUE} before the first. */
-    long latest;
+    long latestEventTime;
     /** The sender of the last kanban, or empty if unknown. */
     String latestSender;
 
@@ -53,12 +53,12 @@ final class AlarmEntry {
      * The time of the last output caused by an operator. Later outputs must not be older, or a downstream alarm would
      * reject them as late.
      */
-    long actedAt;
+    long lastActionTime;
 
     /** When the alarm's condition began to hold. */
-    long since;
+    long conditionSince;
     /**
-     * When the running delay ends. At that time, a pending alarm is raised, a raised alarm with a {@link #clearing} is
+     * When the running delay ends. At that time, a pending alarm is raised, a raised alarm with a {@link #clearingKanban} is
      * cleared, or a shelf expires.
      */
     long deadline;
@@ -71,7 +71,7 @@ final class AlarmEntry {
     String sender;
     /** The last kanban while a raised alarm waits for its clear delay, {@code clearAfter}; otherwise null. */
     @Nullable
-    Kanban clearing;
+    Kanban clearingKanban;
     /** When the clear delay began; {@link Long#MIN_VALUE} if an earlier release stored the entry without this time. */
     long clearingSince;
 
@@ -82,82 +82,82 @@ final class AlarmEntry {
     Object expiry;
 
     /** Whether the alarm was raised while shelved, so that no kanban announced it. */
-    boolean muted;
+    boolean isMuted;
     /**
      * Whether the alarm's row in the limits file names this machine, instead of applying to all machines. Used only
      * with {@code limits}.
      */
-    boolean ownRow;
+    boolean isMachineSpecific;
     /**
-     * The {@link #SIDE} that was violated when the delay began. It lets the delay continue across an invalid value.
+     * The {@link #SIDE_FIELD} that was violated when the delay began. It lets the delay continue across an invalid value.
      * Used only with {@code limits}.
      */
     String initialSide;
     /** Who acknowledged the alarm or, on a shelved copy, who shelved it. */
-    ListedAlarm.@Nullable Seen seen;
-    String reason;
+    ListedAlarm.@Nullable Seen acknowledgement;
+    String shelveReason;
 
-    AlarmEntry(Map<String, @Nullable Object> value) {
-        phase = value.get("phase") instanceof String word ? Phase.valueOf(word.toUpperCase(Locale.ROOT)) : Phase.NORMAL;
+    AlarmEntry(Map<String, @Nullable Object> stored) {
+        phase = stored.get("phase") instanceof String name ? Phase.valueOf(name.toUpperCase(Locale.ROOT)) : Phase.NORMAL;
         // Preserve the order, in which the machine precedes its tag.
-        group = new LinkedHashMap<>(Metadata.object(value.get("by")));
-        clock = Metadata.object(value.get(SourceClock.KEY));
-        latest = Metadata.getLong(value, "latest", Long.MIN_VALUE);
-        latestSender = text(value, "latestSender");
-        actedAt = Metadata.getLong(value, "acted", Long.MIN_VALUE);
-        since = Metadata.getLong(value, "since", 0);
-        deadline = Metadata.getLong(value, "deadline", 0);
-        text = text(value, "text");
-        kanban = kanban(value);
-        sender = text(value, "sender");
-        clearing = value.get("clearing") == null ? null : kanban(Metadata.object(value.get("clearing")));
-        clearingSince = Metadata.getLong(value, "clearingSince", Long.MIN_VALUE);
-        expiry = value.get(Expiry.KEY);
-        muted = value.containsKey("muted");
-        ownRow = value.containsKey("ownRow");
-        initialSide = Objects.toString(value.get("beganAs"), side(value));
-        seen = value.containsKey("seenAt") ? new ListedAlarm.Seen(text(value, "user"), text(value, "seenAt")) : null;
-        reason = text(value, "reason");
+        group = new LinkedHashMap<>(Metadata.asObject(stored.get("by")));
+        clockState = Metadata.asObject(stored.get(SourceClock.KEY));
+        latestEventTime = Metadata.getLong(stored, "latest", Long.MIN_VALUE);
+        latestSender = readText(stored, "latestSender");
+        lastActionTime = Metadata.getLong(stored, "acted", Long.MIN_VALUE);
+        conditionSince = Metadata.getLong(stored, "since", 0);
+        deadline = Metadata.getLong(stored, "deadline", 0);
+        text = readText(stored, "text");
+        kanban = readKanban(stored);
+        sender = readText(stored, "sender");
+        clearingKanban = stored.get("clearing") == null ? null : readKanban(Metadata.asObject(stored.get("clearing")));
+        clearingSince = Metadata.getLong(stored, "clearingSince", Long.MIN_VALUE);
+        expiry = stored.get(Expiry.KEY);
+        isMuted = stored.containsKey("muted");
+        isMachineSpecific = stored.containsKey("ownRow");
+        initialSide = Objects.toString(stored.get("beganAs"), sideOf(stored));
+        acknowledgement = stored.containsKey("seenAt") ? new ListedAlarm.Seen(readText(stored, "user"), readText(stored, "seenAt")) : null;
+        shelveReason = readText(stored, "reason");
     }
 
     /** Returns whether a stored entry appears in the alarm list, without the cost of copying it. */
-    static boolean isListed(Map<String, @Nullable Object> value) {
-        return !is(value, Phase.NORMAL) && !is(value, Phase.PENDING);
+    static boolean isListed(Map<String, @Nullable Object> stored) {
+        return !hasPhase(stored, Phase.NORMAL) && !hasPhase(stored, Phase.PENDING);
     }
 
-    static boolean is(Map<String, @Nullable Object> value, Phase phase) {
-        return phase.word().equals(value.get("phase"));
+    static boolean hasPhase(Map<String, @Nullable Object> stored, Phase phase) {
+        return phase.storedName().equals(stored.get("phase"));
     }
 
-    /** Returns the {@link #SIDE} of a stored entry. */
-    static String side(Map<String, @Nullable Object> value) {
-        return text(Metadata.object(value.get("metadata")), SIDE);
+    /** Returns the {@link #SIDE_FIELD} of a stored entry. */
+    static String sideOf(Map<String, @Nullable Object> stored) {
+        return readText(Metadata.asObject(stored.get("metadata")), SIDE_FIELD);
     }
 
     /** Returns the alarm's text or priority as set by its row in the limits file, or else the fallback. */
-    String rowValue(String key, String fallback) {
-        return Objects.toString(Metadata.object(kanban.metadata().get("alarm")).get(key), fallback);
+    String valueFromLimitRow(String key, String fallback) {
+        return Objects.toString(Metadata.asObject(kanban.metadata().get("alarm")).get(key), fallback);
     }
 
     boolean isSensorFault() {
-        return Limit.INVALID.equals(kanban.metadata().get(SIDE));
+        return Limit.INVALID.equals(kanban.metadata().get(SIDE_FIELD));
     }
 
     /** Returns whether the {@link #deadline} is active. */
     boolean hasDeadline() {
-        return phase == Phase.PENDING || phase == Phase.SHELVED || clearing != null;
+        return phase == Phase.PENDING || phase == Phase.SHELVED || clearingKanban != null;
     }
 
     /** Returns whether the last kanban is known to have come from a microservice other than the given one. */
-    boolean isOtherSender(String microservice) {
+    boolean latestSenderDiffersFrom(String microservice) {
         return !latestSender.isEmpty() && !microservice.isEmpty() && !microservice.equals(latestSender);
     }
 
-    void startPending(long time, long delay) {
+    void startPending(long time, long delayMillis) {
         phase = Phase.PENDING;
-        since = time;
-        deadline = time + delay;
-        seen = null;
+        conditionSince = time;
+        deadline = time + delayMillis;
+        acknowledgement = null;
         text = "";
     }
 
@@ -168,31 +168,31 @@ final class AlarmEntry {
      * @param due the timer's current due time. It is on the clock of {@code now}, while {@link #deadline} is in event
      *     time
      */
-    long adjustWait(long delay, long clearAfter, long due, long now) {
-        long start = phase == Phase.PENDING ? since : clearingSince;
+    long adjustDelay(long raiseDelayMillis, long clearDelayMillis, long due, long now) {
+        long start = phase == Phase.PENDING ? conditionSince : clearingSince;
         if (!hasDeadline() || start == Long.MIN_VALUE) {
             return due;
         }
-        long wanted = start + (phase == Phase.PENDING ? delay : clearAfter);
+        long newDeadline = start + (phase == Phase.PENDING ? raiseDelayMillis : clearDelayMillis);
         // Move the deadline and the timer by the same amount, but do not move the timer into the past.
-        long shift = Math.max(wanted - deadline, Math.min(0, now - due));
+        long shift = Math.max(newDeadline - deadline, Math.min(0, now - due));
         deadline += shift;
         return due + shift;
     }
 
     /** Adjusts to a source clock that has jumped to the given time. A running delay keeps its remaining duration. */
     void jumpTo(long time) {
-        deadline += time - latest;
-        since += phase == Phase.PENDING ? time - latest : 0;
-        clearingSince += clearingSince == Long.MIN_VALUE ? 0 : time - latest;
-        latest = time;
-        actedAt = Long.MIN_VALUE;
+        deadline += time - latestEventTime;
+        conditionSince += phase == Phase.PENDING ? time - latestEventTime : 0;
+        clearingSince += clearingSince == Long.MIN_VALUE ? 0 : time - latestEventTime;
+        latestEventTime = time;
+        lastActionTime = Long.MIN_VALUE;
     }
 
-    AlarmEntry copy(Phase newPhase) {
-        AlarmEntry copy = new AlarmEntry(value());
+    AlarmEntry copyInPhase(Phase newPhase) {
+        AlarmEntry copy = new AlarmEntry(toStoredValue());
         copy.phase = newPhase;
-        copy.clearing = null;
+        copy.clearingKanban = null;
         copy.expiry = null;
         return copy;
     }
@@ -202,54 +202,54 @@ final class AlarmEntry {
      *
      * @param due the wake-up time, which is used only if the entry {@link #hasDeadline}
      */
-    StateEntry entry(long due) {
+    StateEntry toStateEntry(long due) {
         // Only a normal or cleared entry may be evicted to make room.
         return new StateEntry(
-                value(), hasDeadline() ? due : StateEntry.NEVER, phase == Phase.NORMAL || phase == Phase.CLEARED);
+                toStoredValue(), hasDeadline() ? due : StateEntry.NEVER, phase == Phase.NORMAL || phase == Phase.CLEARED);
     }
 
-    Map<String, @Nullable Object> value() {
-        Map<String, @Nullable Object> value = new HashMap<>();
-        value.put("phase", phase.word());
-        value.put("latest", latest);
-        value.put("latestSender", latestSender.isEmpty() ? null : latestSender);
-        value.put(Expiry.KEY, expiry);
-        value.put(SourceClock.KEY, clock.isEmpty() ? null : clock);
-        value.put("acted", actedAt > latest ? actedAt : null);
+    Map<String, @Nullable Object> toStoredValue() {
+        Map<String, @Nullable Object> stored = new HashMap<>();
+        stored.put("phase", phase.storedName());
+        stored.put("latest", latestEventTime);
+        stored.put("latestSender", latestSender.isEmpty() ? null : latestSender);
+        stored.put(Expiry.KEY, expiry);
+        stored.put(SourceClock.KEY, clockState.isEmpty() ? null : clockState);
+        stored.put("acted", lastActionTime > latestEventTime ? lastActionTime : null);
         if (phase != Phase.NORMAL) {
-            value.put("by", group);
-            value.put("since", since);
-            value.put("deadline", deadline);
-            value.put("text", text);
-            value.putAll(toMap(kanban));
-            value.put("sender", sender);
-            value.put("clearing", clearing == null ? null : toMap(clearing));
-            value.put("clearingSince", clearing == null ? null : clearingSince);
-            value.put("muted", muted ? true : null);
-            value.put("ownRow", ownRow ? true : null);
-            value.put("beganAs", phase == Phase.PENDING && !initialSide.isEmpty() ? initialSide : null);
-            value.put("user", seen == null ? null : seen.user());
-            value.put("seenAt", seen == null ? null : seen.at());
-            value.put("reason", reason.isEmpty() ? null : reason);
+            stored.put("by", group);
+            stored.put("since", conditionSince);
+            stored.put("deadline", deadline);
+            stored.put("text", text);
+            stored.putAll(toMap(kanban));
+            stored.put("sender", sender);
+            stored.put("clearing", clearingKanban == null ? null : toMap(clearingKanban));
+            stored.put("clearingSince", clearingKanban == null ? null : clearingSince);
+            stored.put("muted", isMuted ? true : null);
+            stored.put("ownRow", isMachineSpecific ? true : null);
+            stored.put("beganAs", phase == Phase.PENDING && !initialSide.isEmpty() ? initialSide : null);
+            stored.put("user", acknowledgement == null ? null : acknowledgement.user());
+            stored.put("seenAt", acknowledgement == null ? null : acknowledgement.at());
+            stored.put("reason", shelveReason.isEmpty() ? null : shelveReason);
         }
-        value.values().removeIf(Objects::isNull);
-        return value;
+        stored.values().removeIf(Objects::isNull);
+        return stored;
     }
 
     private static Map<String, Object> toMap(Kanban kanban) {
         return Map.of("metadata", kanban.metadata(), "dataPath", kanban.dataPath(), "files", kanban.fileList());
     }
 
-    private static Kanban kanban(Map<String, @Nullable Object> value) {
-        return Kanban.of(Metadata.object(value.get("metadata")))
+    private static Kanban readKanban(Map<String, @Nullable Object> stored) {
+        return Kanban.of(Metadata.asObject(stored.get("metadata")))
                 .withFiles(
-                        text(value, "dataPath"),
-                        Metadata.list(value.get("files")).stream()
+                        readText(stored, "dataPath"),
+                        Metadata.asList(stored.get("files")).stream()
                                 .map(Object::toString)
                                 .toList());
     }
 
-    private static String text(Map<String, @Nullable Object> value, String key) {
-        return Objects.toString(value.get(key), "");
+    private static String readText(Map<String, @Nullable Object> stored, String key) {
+        return Objects.toString(stored.get(key), "");
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * is late or its source's clock has jumped. It then decides whether the reading starts or ends the alarm.
  *
  * <p>An alarm is normal until its condition holds, then pending until its delay has passed, and then raised. Clearing
- * may have a delay too, during which {@link AlarmEntry#clearing} is set. For an alarm on a {@link Limit}, a value's
+ * may have a delay too, during which {@link AlarmEntry#clearingKanban} is set. For an alarm on a {@link Limit}, a value's
  * side says whether it is too high, too low, invalid or OK. The parameter {@code group} holds the fields that identify
  * the series.
  *
@@ -25,210 +25,210 @@ final class AlarmReading {
     /**
      * The position of a reading on its machine's clock.
      *
-     * @param clock the clock state to store for the next reading
+     * @param clockEntry the clock state to store for the next reading
      * @param time the effective time of the reading
-     * @param jumped whether the machine's clock jumped with this reading
-     * @param overtaken whether newer readings have already arrived on another path through the pipeline
+     * @param clockJumped whether the machine's clock jumped with this reading
+     * @param isOvertaken whether newer readings have already arrived on another path through the pipeline
      */
-    record MachineTime(StateEntry clock, long time, boolean jumped, boolean overtaken) {}
+    record MachineTime(StateEntry clockEntry, long time, boolean clockJumped, boolean isOvertaken) {}
 
     /**
      * How long a sensor fault must last to raise the alarm. This delay ignores a single failed reading. It replaces the
      * limit's own delay, which may be long.
      */
-    private static final long FAULT_DELAY = 5_000;
+    private static final long SENSOR_FAULT_DELAY_MILLIS = 5_000;
 
     private final AlarmSettings settings;
     private final RuleState state;
-    private final String name;
+    private final String entryName;
     private final RuleInput input;
-    private final AlarmStep step;
+    private final AlarmTransition transition;
     private final AlarmEntry alarm;
 
-    AlarmReading(AlarmSettings settings, RuleState state, String name, RuleInput input) {
+    AlarmReading(AlarmSettings settings, RuleState state, String entryName, RuleInput input) {
         this.settings = settings;
         this.state = state;
-        this.name = name;
+        this.entryName = entryName;
         this.input = input;
-        step = new AlarmStep(settings, state, name);
-        alarm = step.alarm;
+        transition = new AlarmTransition(settings, state, entryName);
+        alarm = transition.alarm;
     }
 
     /**
      * Evaluates the reading against the setting {@code when} (an expression) or {@code silence} (how long readings may
      * be absent).
      */
-    Step byCondition(Map<String, Object> group, long now) {
-        long eventTime = settings.series.eventTime(input, alarm.latest);
-        if (followClock(eventTime) && (alarm.phase != Phase.NORMAL || settings.isSilence())) {
+    Step evaluateCondition(Map<String, Object> group, long now) {
+        long eventTime = settings.series.eventTime(input, alarm.latestEventTime);
+        if (trackClock(eventTime) && (alarm.phase != Phase.NORMAL || settings.isSilence())) {
             // An overtaken reading must not end an alarm that a newer reading started.
-            return step.toStep(state.due(name));
+            return transition.toStep(state.dueTime(entryName));
         }
         long time = advance(eventTime, group, now);
         try {
-            evaluate(new Scope(eventTime, input.sender(), settings.context.zone(), new Budget()), time);
+            evaluate(new ExpressionScope(eventTime, input.sender(), settings.context.zone(), new WorkBudget()), time);
         } catch (RuleRefusalException e) {
             // The condition could not be evaluated, so it may still hold. Cancel any running clear delay.
-            if (alarm.clearing == null) {
+            if (alarm.clearingKanban == null) {
                 throw e;
             }
-            throw new RuleRefusalException(e.reason(), state.update(name, "clearing", null));
+            throw new RuleRefusalException(e.reason(), state.planUpdate(entryName, "clearing", null));
         }
-        return state.withEvictions(step.toStep(now + alarm.deadline - time));
+        return state.withEvictions(transition.toStep(now + alarm.deadline - time));
     }
 
     /**
      * Advances an entry that only tracks a machine's clock, and returns the reading's position on that clock. Rejects a
      * late reading.
      */
-    MachineTime machineTime() {
-        long before = alarm.latest;
-        long eventTime = settings.series.eventTime(input, before);
-        boolean overtaken = followClock(eventTime);
-        boolean jumped = alarm.latest != before;
-        alarm.latest = Math.max(eventTime, alarm.latest);
-        return new MachineTime(alarm.entry(StateEntry.NEVER), alarm.latest, jumped, overtaken);
+    MachineTime advanceMachineClock() {
+        long previousTime = alarm.latestEventTime;
+        long eventTime = settings.series.eventTime(input, previousTime);
+        boolean isOvertaken = trackClock(eventTime);
+        boolean clockJumped = alarm.latestEventTime != previousTime;
+        alarm.latestEventTime = Math.max(eventTime, alarm.latestEventTime);
+        return new MachineTime(alarm.toStateEntry(StateEntry.NEVER), alarm.latestEventTime, clockJumped, isOvertaken);
     }
 
     /**
      * Evaluates one tag (machine value) against its limit, using the small kanban that {@link LimitRule} builds for
      * that tag. The caller must check the state's size limit.
      *
-     * @param ownRow whether the limit is specific to this machine
+     * @param isMachineSpecific whether the limit is specific to this machine
      * @param value null if the reading lacks the tag, in which case only time advances
      */
-    Step byLimit(
+    Step evaluateLimit(
             Limit limit,
-            boolean ownRow,
+            boolean isMachineSpecific,
             @Nullable Object value,
             Map<String, Object> group,
-            MachineTime machine,
+            MachineTime machineTime,
             long now) {
         // A reading that is older than the tag's last value either comes from another sender, or follows a clock that
         // was set back. In the first case, it must not change an active alarm.
-        boolean behind = machine.time() + SourceClock.MAX_REORDER < alarm.latest;
-        boolean otherPath = !input.sender().equals(alarm.latestSender) && alarm.latest <= input.arrived();
-        if (alarm.phase != Phase.NORMAL && (machine.overtaken() || (behind && otherPath))) {
+        boolean isBehind = machineTime.time() + SourceClock.MAX_REORDER_MILLIS < alarm.latestEventTime;
+        boolean isFromOtherSender = !input.sender().equals(alarm.latestSender) && alarm.latestEventTime <= input.arrivedAt();
+        if (alarm.phase != Phase.NORMAL && (machineTime.isOvertaken() || (isBehind && isFromOtherSender))) {
             return Step.NONE;
         }
-        if (behind || machine.jumped()) {
-            alarm.jumpTo(machine.time());
+        if (isBehind || machineTime.clockJumped()) {
+            alarm.jumpTo(machineTime.time());
         }
         // Outputs are dated no earlier than the last operator action, so do not let that time lie in the future.
-        alarm.actedAt = Math.min(alarm.actedAt, input.arrived());
-        long time = advance(machine.time(), group, now);
-        alarm.ownRow = ownRow;
+        alarm.lastActionTime = Math.min(alarm.lastActionTime, input.arrivedAt());
+        long time = advance(machineTime.time(), group, now);
+        alarm.isMachineSpecific = isMachineSpecific;
         if (value != null) {
             evaluate(limit, value, time);
         }
-        return step.toStep(now + alarm.deadline - time);
+        return transition.toStep(now + alarm.deadline - time);
     }
 
     /** Tracks jumps of the source clock, and returns whether the kanban was overtaken by newer ones on another path. */
-    private boolean followClock(long eventTime) {
-        SourceClock clock = new SourceClock(state.value(name));
-        boolean ahead = clock.jumpedAhead(eventTime, alarm.latest, input);
+    private boolean trackClock(long eventTime) {
+        SourceClock clock = new SourceClock(state.value(entryName));
+        boolean jumpedAhead = clock.detectJumpAhead(eventTime, alarm.latestEventTime, input);
         // Detect that the source's clock was unset until now, and has just been set.
-        boolean wasSet =
-                alarm.latest != Long.MIN_VALUE && SourceClock.isUnset(alarm.latest) && !SourceClock.isUnset(eventTime);
-        boolean behind = eventTime + SourceClock.MAX_REORDER < alarm.latest;
-        boolean overtaken = behind && !clock.wasSetBack(eventTime, alarm.latest, input);
-        boolean samePath = !input.rerouted() && !alarm.isOtherSender(input.sender());
-        if (overtaken && samePath && settings.context.arrival() == ArrivalOrder.BY_TIME) {
+        boolean wasJustSet =
+                alarm.latestEventTime != Long.MIN_VALUE && SourceClock.isUnset(alarm.latestEventTime) && !SourceClock.isUnset(eventTime);
+        boolean isBehind = eventTime + SourceClock.MAX_REORDER_MILLIS < alarm.latestEventTime;
+        boolean isOvertaken = isBehind && !clock.detectSetBack(eventTime, alarm.latestEventTime, input);
+        boolean isSamePath = !input.rerouted() && !alarm.latestSenderDiffersFrom(input.sender());
+        if (isOvertaken && isSamePath && settings.context.arrival() == ArrivalOrder.BY_TIME) {
             throw new RuleRefusalException(
-                    "it is late: its time is " + Times.text(eventTime) + ", and the alarm has gone on to "
-                            + Times.text(alarm.latest),
-                    state.update(name, SourceClock.KEY, clock.value()));
+                    "it is late: its time is " + RuleTimeFormat.format(eventTime) + ", and the alarm has gone on to "
+                            + RuleTimeFormat.format(alarm.latestEventTime),
+                    state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));
         }
-        if (ahead || wasSet || (behind && !overtaken)) {
+        if (jumpedAhead || wasJustSet || (isBehind && !isOvertaken)) {
             alarm.jumpTo(eventTime);
         }
-        alarm.actedAt = Math.min(alarm.actedAt, input.arrived());
-        alarm.clock = clock.value();
+        alarm.lastActionTime = Math.min(alarm.lastActionTime, input.arrivedAt());
+        alarm.clockState = clock.stateToStore();
         // With JOINED, an upstream compute rule has added the fields that it remembers. Such a kanban is always the
         // newest state, whatever its time.
-        return overtaken && !(samePath && settings.context.arrival() == ArrivalOrder.JOINED);
+        return isOvertaken && !(isSamePath && settings.context.arrival() == ArrivalOrder.JOINED);
     }
 
     /** Processes the deadlines that passed before the reading, and returns the reading's effective time. */
     private long advance(long eventTime, Map<String, Object> group, long now) {
-        alarm.latestSender = eventTime < alarm.latest ? alarm.latestSender : input.sender();
-        long time = Math.max(eventTime, alarm.latest);
-        step.passDeadlines(time, input.time());
+        alarm.latestSender = eventTime < alarm.latestEventTime ? alarm.latestSender : input.sender();
+        long time = Math.max(eventTime, alarm.latestEventTime);
+        transition.processPassedDeadlines(time, input.time());
         alarm.group = group;
-        alarm.latest = time;
-        alarm.expiry = settings.expiry.renewed(now);
+        alarm.latestEventTime = time;
+        alarm.expiry = settings.expiry.renewedValue(now);
         return time;
     }
 
     /** Applies the condition. With {@code silence}, each kanban clears the alarm and restarts its delay. */
-    private void evaluate(Scope scope, long time) {
+    private void evaluate(ExpressionScope scope, long time) {
         if (alarm.phase == Phase.RAISED) {
-            if (!settings.clears(input.metadata(), scope)) {
-                alarm.clearing = null;
+            if (!settings.shouldClear(input.metadata(), scope)) {
+                alarm.clearingKanban = null;
                 return;
             }
-            clear(time, settings.clearAfter);
+            clearAfterDelay(time, settings.clearDelayMillis);
             if (!settings.isSilence()) {
                 return;
             }
         }
-        if (!settings.holds(input.metadata(), scope)) {
+        if (!settings.conditionHolds(input.metadata(), scope)) {
             alarm.phase = Phase.NORMAL;
             return;
         }
         if (settings.isSilence() || alarm.phase == Phase.NORMAL) {
-            alarm.startPending(time, settings.delay);
+            alarm.startPending(time, settings.delayMillis);
         }
         raiseIfDue(time);
     }
 
     /** Evaluates a value. A jump from beyond one limit to beyond the other clears the alarm and starts a new one. */
     private void evaluate(Limit limit, Object value, long time) {
-        String before = String.valueOf(alarm.kanban.metadata().get(AlarmEntry.SIDE));
+        String previousSide = String.valueOf(alarm.kanban.metadata().get(AlarmEntry.SIDE_FIELD));
         if (alarm.phase == Phase.RAISED) {
-            String current = limit.side(value, before);
-            if (current.equals(before) || current.equals(Limit.INVALID)) {
-                alarm.clearing = null;
+            String currentSide = limit.sideOf(value, previousSide);
+            if (currentSide.equals(previousSide) || currentSide.equals(Limit.INVALID)) {
+                alarm.clearingKanban = null;
                 return;
             }
             // The clear delay applies only if a valid value returns into range, not to a disabled limit or a repaired
             // sensor.
-            boolean delayed = current.equals(Limit.OK) && !limit.isOff() && !before.equals(Limit.INVALID);
-            if (!delayed) {
-                alarm.clearing = null;
+            boolean hasClearDelay = currentSide.equals(Limit.OK) && !limit.isOff() && !previousSide.equals(Limit.INVALID);
+            if (!hasClearDelay) {
+                alarm.clearingKanban = null;
             }
-            clear(time, delayed ? limit.terms().clearDelay() : 0);
-            if (delayed) {
+            clearAfterDelay(time, hasClearDelay ? limit.terms().clearDelay() : 0);
+            if (hasClearDelay) {
                 return;
             }
         }
-        String side = limit.side(value, Limit.OK);
+        String side = limit.sideOf(value, Limit.OK);
         if (side.equals(Limit.OK)) {
             alarm.phase = Phase.NORMAL;
             return;
         }
-        long delay = value instanceof Limit.Unknown ? FAULT_DELAY : limit.delay();
-        boolean invalid = side.equals(Limit.INVALID);
-        if (alarm.phase == Phase.NORMAL || (!invalid && !side.equals(alarm.initialSide))) {
-            alarm.startPending(time, delay);
+        long delayMillis = value instanceof Limit.Unknown ? SENSOR_FAULT_DELAY_MILLIS : limit.delay();
+        boolean isInvalid = side.equals(Limit.INVALID);
+        if (alarm.phase == Phase.NORMAL || (!isInvalid && !side.equals(alarm.initialSide))) {
+            alarm.startPending(time, delayMillis);
             alarm.initialSide = side;
-        } else if (!side.equals(before)) {
+        } else if (!side.equals(previousSide)) {
             // A value that turns invalid waits for its own delay. When it is valid again, the original delay resumes.
-            alarm.deadline = invalid ? time + delay : Math.max(time, alarm.since + delay);
+            alarm.deadline = isInvalid ? time + delayMillis : Math.max(time, alarm.conditionSince + delayMillis);
         }
         raiseIfDue(time);
     }
 
     /** Starts or continues the clear delay, and clears the alarm once that has passed. */
-    private void clear(long time, long delay) {
-        if (alarm.clearing == null) {
+    private void clearAfterDelay(long time, long delayMillis) {
+        if (alarm.clearingKanban == null) {
             alarm.clearingSince = time;
-            alarm.deadline = time + delay;
+            alarm.deadline = time + delayMillis;
         }
-        alarm.clearing = input.kanban();
+        alarm.clearingKanban = input.kanban();
         if (time >= alarm.deadline) {
-            step.reachDeadline();
+            transition.completeDelay();
         }
     }
 
@@ -236,7 +236,7 @@ final class AlarmReading {
         alarm.kanban = input.kanban();
         alarm.sender = input.sender();
         if (time >= alarm.deadline) {
-            step.reachDeadline();
+            transition.completeDelay();
         }
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each series has its own alarm in a named state entry. A series is one value of the field {@code by} or, without
  * {@code by}, usually one machine. Cameras and MQTT devices count as machines. This class finds the entry for each
- * kanban. It passes readings to {@link AlarmReading}, and timers and operator actions to {@link AlarmStep}.
+ * kanban. It passes readings to {@link AlarmReading}, and timers and operator actions to {@link AlarmTransition}.
  *
  * <p>An alarm that belongs to no named machine uses the shared entry, whose name contains no machine.
  *
@@ -33,93 +33,93 @@ import org.jspecify.annotations.Nullable;
 sealed class AlarmRule implements Rule permits LimitRule {
 
     final AlarmSettings settings;
-    final Series series;
-    final Sources sources;
-    final OriginWatch origins;
+    final SeriesGrouping series;
+    final RuleSources sources;
+    final MixingDetector mixingDetector;
     /**
      * Whether each machine gets its own alarm without {@code by}. Otherwise a healthy machine would reset another
      * machine's delay.
      */
-    private final boolean perMachine;
+    private final boolean isPerMachine;
 
-    AlarmRule(RuleSettings written) {
-        settings = new AlarmSettings(written);
+    AlarmRule(RuleSettings ruleSettings) {
+        settings = new AlarmSettings(ruleSettings);
         series = settings.series;
-        sources = written.context.sources();
-        origins = new OriginWatch(written);
+        sources = ruleSettings.context.sources();
+        mixingDetector = new MixingDetector(ruleSettings);
         // An upstream rule without 'by' merges the values of all machines. If all fields of the condition come from
         // such a rule, they belong to no single machine, so there is only one alarm.
-        boolean joined = !settings.fields.isEmpty()
-                && settings.fields.stream().map(sources::groupOf).allMatch(""::equals);
-        perMachine = series.by().isEmpty() && !settings.isSilence() && !written.combines() && !joined;
+        boolean fieldsAreMerged = !settings.whenFields.isEmpty()
+                && settings.whenFields.stream().map(sources::groupingOf).allMatch(""::equals);
+        isPerMachine = series.by().isEmpty() && !settings.isSilence() && !ruleSettings.allowsMixing() && !fieldsAreMerged;
     }
 
     @Override
-    public boolean sends(String key) {
-        return key.equals(AlarmStep.RAISED) || key.equals(AlarmStep.CLEARED) || AlarmStep.ON_REQUEST.contains(key);
+    public boolean canSendKey(String key) {
+        return key.equals(AlarmTransition.RAISED_KEY) || key.equals(AlarmTransition.CLEARED_KEY) || AlarmTransition.OPT_IN_KEYS.contains(key);
     }
 
     @Override
-    public long maxDelay() {
-        return settings.delay + settings.clearAfter;
+    public long maxDelayMillis() {
+        return settings.delayMillis + settings.clearDelayMillis;
     }
 
     /** Clears the alarms that no longer match the settings, and adapts the timers of the others. */
     @Override
     public Step start(RuleState state, long now) {
-        String prefix = settings.entryPrefix() + series.prefix();
+        String prefix = settings.entryPrefix() + series.entryPrefix();
         Predicate<String> isCurrent =
-                name -> series.by().isEmpty() && !perMachine ? name.equals(prefix) : name.startsWith(prefix);
-        Step dropped = drop(state, isCurrent.negate(), now, AlarmStep.REMOVED);
-        Map<String, StateEntry> written = new HashMap<>();
+                name -> series.by().isEmpty() && !isPerMachine ? name.equals(prefix) : name.startsWith(prefix);
+        Step dropped = dropSeries(state, isCurrent.negate(), now, AlarmTransition.REMOVED_REASON);
+        Map<String, StateEntry> updatedEntries = new HashMap<>();
         state.entries().forEach((name, entry) -> {
             if (isCurrent.test(name)) {
                 AlarmEntry alarm = new AlarmEntry(entry.value());
-                long due = alarm.adjustWait(settings.delay, settings.clearAfter, entry.due(), now);
-                alarm.expiry = settings.expiry.adjusted(entry.value(), now);
+                long due = alarm.adjustDelay(settings.delayMillis, settings.clearDelayMillis, entry.due(), now);
+                alarm.expiry = settings.expiry.adjustedValue(entry.value(), now);
                 if (due != entry.due()
                         || !Objects.equals(alarm.expiry, entry.value().get(Expiry.KEY))) {
-                    written.put(name, alarm.entry(due));
+                    updatedEntries.put(name, alarm.toStateEntry(due));
                 }
             }
         });
         // A silence alarm without 'by' starts counting before the first kanban.
         if (settings.isSilence() && series.by().isEmpty() && state.value(prefix).isEmpty()) {
             AlarmEntry alarm = new AlarmEntry(Map.of());
-            alarm.startPending(now, settings.delay);
-            written.put(prefix, alarm.entry(alarm.deadline));
+            alarm.startPending(now, settings.delayMillis);
+            updatedEntries.put(prefix, alarm.toStateEntry(alarm.deadline));
         }
-        return new Step(dropped.outputs(), written, dropped.removed());
+        return new Step(dropped.outputs(), updatedEntries, dropped.removed());
     }
 
     @Override
     public Step receive(RuleState state, RuleInput received, long now) {
-        String machine = perMachine ? machineOf(state, received) : "";
+        String machine = isPerMachine ? machineOf(state, received) : "";
         boolean hasMachine = !machine.isEmpty();
         RuleInput input = hasMachine ? MachineId.withName(received, machine) : series.withIdentity(received);
         OperatorAction action = OperatorAction.of(input, series).orElse(null);
-        Map<String, Object> group = hasMachine ? Map.of(Limits.MACHINE, machine) : series.group(input.metadata());
+        Map<String, Object> group = hasMachine ? Map.of(LimitTable.MACHINE_FIELD, machine) : series.groupIn(input.metadata());
         String entryName =
-                hasMachine ? entryNameOf(state, machine, input.sender()) : settings.entryPrefix() + series.name(group);
+                hasMachine ? resolveEntryName(state, machine, input.sender()) : settings.entryPrefix() + series.entryName(group);
         if (action == null) {
             // A reset applies to all machines if it names none, or names only a connector that has no alarm itself.
-            boolean forAllMachines = !hasMachine
-                    || (state.value(entryName).isEmpty() && machine.equals(MachineId.source(received.metadata(), "")));
-            if (perMachine && forAllMachines && settings.isReset(received.metadata())) {
+            boolean isForAllMachines = !hasMachine
+                    || (state.value(entryName).isEmpty() && machine.equals(MachineId.sourceOf(received.metadata(), "")));
+            if (isPerMachine && isForAllMachines && settings.isReset(received.metadata())) {
                 return resetAll(state, received, now);
             }
-            origins.record(
+            mixingDetector.record(
                     entryName,
-                    settings.fields.stream()
+                    settings.whenFields.stream()
                             .filter(received.metadata()::containsKey)
                             .toList(),
                     received);
-            return new AlarmReading(settings, state, entryName, input).byCondition(group, now);
+            return new AlarmReading(settings, state, entryName, input).evaluateCondition(group, now);
         }
         return action.kind() == OperatorAction.Kind.FORGET
                 ? forget(
-                        state, each -> hasMachine ? each.equals(entryName) : action.forgets(group(each)), action, input)
-                : new AlarmStep(settings, state, perMachine && !hasMachine ? onlyListed(state, entryName) : entryName)
+                        state, name -> hasMachine ? name.equals(entryName) : action.forgets(groupOfEntry(name)), action, input)
+                : new AlarmTransition(settings, state, isPerMachine && !hasMachine ? soleListedSeries(state, entryName) : entryName)
                         .apply(action, input.time(), now);
     }
 
@@ -129,17 +129,17 @@ sealed class AlarmRule implements Rule permits LimitRule {
      */
     private String machineOf(RuleState state, RuleInput input) {
         String machine = machineOf(input.metadata(), input.sender());
-        boolean named = !sources.isOnly(machine)
-                || Metadata.has(input.metadata(), Limits.MACHINE)
-                || !state.value(machineEntry(machine)).isEmpty()
-                || !state.value(machineEntry(sources.formerName(machine))).isEmpty();
-        return named ? machine : "";
+        boolean usesOwnEntry = !sources.isOnlyOrigin(machine)
+                || Metadata.has(input.metadata(), LimitTable.MACHINE_FIELD)
+                || !state.value(machineEntryName(machine)).isEmpty()
+                || !state.value(machineEntryName(sources.formerName(machine))).isEmpty();
+        return usesOwnEntry ? machine : "";
     }
 
     /** Returns the camera, MQTT device, machine or connector that a kanban's values come from, or empty if unknown. */
     private String machineOf(Map<String, @Nullable Object> metadata, String sender) {
         // An explicit machine.name takes precedence over a camera or an MQTT device.
-        String device = MachineId.info(metadata).containsKey("name") ? "" : Origin.device(metadata);
+        String device = MachineId.machineInfo(metadata).containsKey("name") ? "" : Origin.deviceName(metadata);
         // The field "window" marks the output of a window rule. That rule is not a machine, so its output has a source
         // only if exactly one source feeds it.
         String source = metadata.containsKey("window")
@@ -153,84 +153,84 @@ sealed class AlarmRule implements Rule permits LimitRule {
      * the clearing condition {@code until} and none of {@code when}.
      */
     private Step resetAll(RuleState state, RuleInput input, long now) {
-        Step all = Step.mutable();
+        Step combined = Step.mutable();
         new TreeMap<>(state.entries()).forEach((name, entry) -> {
-            if (AlarmEntry.is(entry.value(), Phase.RAISED)) {
+            if (AlarmEntry.hasPhase(entry.value(), Phase.RAISED)) {
                 Map<String, Object> group = new AlarmEntry(entry.value()).group;
-                RuleInput named = MachineId.withName(
-                        input, group.getOrDefault(Limits.MACHINE, "").toString());
-                all.add(new AlarmReading(settings, state, name, named).byCondition(group, now));
+                RuleInput machineInput = MachineId.withName(
+                        input, group.getOrDefault(LimitTable.MACHINE_FIELD, "").toString());
+                combined.merge(new AlarmReading(settings, state, name, machineInput).evaluateCondition(group, now));
             }
         });
         // If no alarm is raised, evaluate the reset against the shared entry.
-        return all.written().isEmpty()
-                ? new AlarmReading(settings, state, settings.entryPrefix() + series.prefix(), input)
-                        .byCondition(Map.of(), now)
-                : all;
+        return combined.written().isEmpty()
+                ? new AlarmReading(settings, state, settings.entryPrefix() + series.entryPrefix(), input)
+                        .evaluateCondition(Map.of(), now)
+                : combined;
     }
 
     /**
      * Returns the entry name of the only alarm in the alarm list, or else the fallback. An operator then need not name
      * the machine.
      */
-    private static String onlyListed(RuleState state, String fallback) {
-        List<String> listed = listed(state, _ -> true).toList();
-        return listed.size() == 1 ? listed.getFirst() : fallback;
+    private static String soleListedSeries(RuleState state, String fallback) {
+        List<String> names = listedSeries(state, _ -> true).toList();
+        return names.size() == 1 ? names.getFirst() : fallback;
     }
 
     /** Returns the entry names of the series that are in the alarm list and whose group matches the filter. */
-    private static Stream<String> listed(RuleState state, Predicate<Map<String, @Nullable Object>> by) {
+    private static Stream<String> listedSeries(RuleState state, Predicate<Map<String, @Nullable Object>> groupFilter) {
         return state.entries().keySet().stream()
                 .filter(name -> AlarmEntry.isListed(state.value(name))
-                        && by.test(Metadata.object(state.value(name).get("by"))))
-                .map(AlarmStep::seriesOf)
+                        && groupFilter.test(Metadata.asObject(state.value(name).get("by"))))
+                .map(AlarmTransition::seriesNameOf)
                 .distinct();
     }
 
-    /** Builds a machine's entry name. The quote marks a string value, as in {@link Series#name}. */
-    private String machineEntry(String machine) {
-        return settings.entryPrefix() + series.prefix() + '"' + machine;
+    /** Builds a machine's entry name. The quote marks a string value, as in {@link SeriesGrouping#entryName}. */
+    private String machineEntryName(String machine) {
+        return settings.entryPrefix() + series.entryPrefix() + '"' + machine;
     }
 
     /**
      * Returns the name of a machine's state entry. Earlier releases stored one shared entry for all machines. A machine
      * whose alarm is still in that entry keeps using it until the alarm ends.
      */
-    private String entryNameOf(RuleState state, String machine, String sender) {
-        String shared = settings.entryPrefix() + series.prefix();
-        for (String known : List.of(machineEntry(machine), machineEntry(sources.formerName(machine)))) {
-            if (!state.value(known).isEmpty()) {
-                return known;
+    private String resolveEntryName(RuleState state, String machine, String sender) {
+        String sharedName = settings.entryPrefix() + series.entryPrefix();
+        for (String candidate : List.of(machineEntryName(machine), machineEntryName(sources.formerName(machine)))) {
+            if (!state.value(candidate).isEmpty()) {
+                return candidate;
             }
         }
         // Find out whether the alarm in the shared entry, or else its shelved or unacknowledged copy, came from this
         // machine. An alarm without a group is attributed by its stored kanban, or else by its sender.
-        boolean continues = Stream.of("", AlarmStep.SHELF, AlarmStep.UNSEEN)
-                .map(copy -> state.value(copy + shared))
+        boolean ownsSharedEntry = Stream.of("", AlarmTransition.SHELF_PREFIX, AlarmTransition.UNSEEN_PREFIX)
+                .map(copyPrefix -> state.value(copyPrefix + sharedName))
                 .filter(entry -> entry.containsKey("metadata"))
                 .limit(1)
                 .map(AlarmEntry::new)
-                .anyMatch(old -> old.group.isEmpty()
-                        ? machineOf(old.kanban.metadata(), old.sender).equals(machine)
-                                || (old.sender.equals(sender)
-                                        && machineOf(old.kanban.metadata(), "").isEmpty())
-                        : old.group.containsValue(machine));
-        return continues ? shared : machineEntry(machine);
+                .anyMatch(stored -> stored.group.isEmpty()
+                        ? machineOf(stored.kanban.metadata(), stored.sender).equals(machine)
+                                || (stored.sender.equals(sender)
+                                        && machineOf(stored.kanban.metadata(), "").isEmpty())
+                        : stored.group.containsValue(machine));
+        return ownsSharedEntry ? sharedName : machineEntryName(machine);
     }
 
     /** Removes the matching series at an operator's request, and reports their raised alarms as cleared. */
-    Step forget(RuleState state, Predicate<String> names, OperatorAction action, RuleInput input) {
-        return drop(state, names, input.time(), Map.of("user", action.user(), "reason", "forgotten"));
+    Step forget(RuleState state, Predicate<String> nameFilter, OperatorAction action, RuleInput input) {
+        return dropSeries(state, nameFilter, input.time(), Map.of("user", action.user(), "reason", "forgotten"));
     }
 
     @Override
     public Optional<String> mixingAlert(long now) {
-        return origins.report(now);
+        return mixingDetector.currentAlert(now);
     }
 
     @Override
     public Step wake(RuleState state, String name, long now) {
-        return new AlarmStep(settings, state, name).wake(name);
+        return new AlarmTransition(settings, state, name).wake(name);
     }
 
     /**
@@ -238,53 +238,53 @@ sealed class AlarmRule implements Rule permits LimitRule {
      * kanban and text that name the person.
      */
     @Override
-    public Step erase(RuleState state, Erasure erasure) {
-        return state.rewrite((name, entry) -> {
+    public Step erase(RuleState state, ErasureFilter erasure) {
+        return state.planRewrite((name, entry) -> {
             AlarmEntry alarm = new AlarmEntry(entry);
-            Map<String, @Nullable Object> group = Metadata.nested(group(AlarmStep.seriesOf(name)));
-            if (!group.isEmpty() && erasure.covers(group, Math.max(0, alarm.latest))) {
+            Map<String, @Nullable Object> group = Metadata.nest(groupOfEntry(AlarmTransition.seriesNameOf(name)));
+            if (!group.isEmpty() && erasure.matches(group, Math.max(0, alarm.latestEventTime))) {
                 return Map.of();
             }
-            if (alarm.clearing != null && erasure.covers(alarm.clearing.metadata(), alarm.latest)) {
-                alarm.clearing = Kanban.of(group);
+            if (alarm.clearingKanban != null && erasure.matches(alarm.clearingKanban.metadata(), alarm.latestEventTime)) {
+                alarm.clearingKanban = Kanban.of(group);
             }
-            if (alarm.phase != Phase.NORMAL && erasure.covers(alarm.kanban.metadata(), alarm.since)) {
+            if (alarm.phase != Phase.NORMAL && erasure.matches(alarm.kanban.metadata(), alarm.conditionSince)) {
                 alarm.kanban = Kanban.of(group);
-                alarm.text = settings.text(group, alarm.sender);
+                alarm.text = settings.formatText(group, alarm.sender);
             }
             // If nothing was erased, return the stored entry itself, so that it is not rewritten.
-            return alarm.value().equals(new AlarmEntry(entry).value()) ? entry : alarm.value();
+            return alarm.toStoredValue().equals(new AlarmEntry(entry).toStoredValue()) ? entry : alarm.toStoredValue();
         });
     }
 
     @Override
-    public List<ListedAlarm> alarmsOf(RuleState state, Predicate<Map<String, @Nullable Object>> by) {
-        return listed(state, by)
-                .flatMap(name -> new AlarmStep(settings, state, name).listed().stream())
+    public List<ListedAlarm> alarmsOf(RuleState state, Predicate<Map<String, @Nullable Object>> groupFilter) {
+        return listedSeries(state, groupFilter)
+                .flatMap(name -> new AlarmTransition(settings, state, name).toListedAlarm().stream())
                 .sorted(Comparator.comparing(ListedAlarm::since)
                         .thenComparing(alarm -> alarm.by().toString()))
                 .toList();
     }
 
     /** Extracts the {@code by} field and its value from an entry name, whose first line is the kind of alarm. */
-    static Map<String, Object> group(String name) {
-        return Series.groupOf(name.substring(name.indexOf('\n') + 1));
+    static Map<String, Object> groupOfEntry(String name) {
+        return SeriesGrouping.groupOfEntry(name.substring(name.indexOf('\n') + 1));
     }
 
     /**
      * Removes all entries of the matching series, and reports their raised alarms as cleared.
      *
-     * @param extra additional fields for those outputs, such as the reason
+     * @param extraFields additional fields for those outputs, such as the reason
      */
-    Step drop(RuleState state, Predicate<String> names, long time, Map<String, String> extra) {
+    Step dropSeries(RuleState state, Predicate<String> nameFilter, long time, Map<String, String> extraFields) {
         Set<String> removed = state.entries().keySet().stream()
-                .filter(entry -> names.test(AlarmStep.seriesOf(entry)))
+                .filter(entry -> nameFilter.test(AlarmTransition.seriesNameOf(entry)))
                 .collect(Collectors.toSet());
-        List<Output> outputs = removed.stream()
-                .map(AlarmStep::seriesOf)
+        List<RuleOutput> outputs = removed.stream()
+                .map(AlarmTransition::seriesNameOf)
                 .distinct()
                 .sorted()
-                .flatMap(name -> new AlarmStep(settings, state, name).drop(time, extra).stream())
+                .flatMap(name -> new AlarmTransition(settings, state, name).drop(time, extraFields).stream())
                 .toList();
         return new Step(outputs, Map.of(), removed);
     }

@@ -22,20 +22,20 @@ final class AlarmSettings {
      * The maximum length of a substituted value. The text appears in mail subjects and on screens, and a field may have
      * megabytes.
      */
-    private static final int MAX_VALUE = 200;
+    private static final int MAX_VALUE_LENGTH = 200;
 
     /**
      * Matches a simple comparison such as {@code heat >= 80}. The groups are the field, the direction and the number.
      */
-    private static final Pattern LIMIT = Pattern.compile("\\s*([\\w.]+)\\s*([<>])=?\\s*(-?[0-9]+(?:\\.[0-9]+)?)\\s*");
+    private static final Pattern SIMPLE_COMPARISON = Pattern.compile("\\s*([\\w.]+)\\s*([<>])=?\\s*(-?[0-9]+(?:\\.[0-9]+)?)\\s*");
 
-    final Series series;
+    final SeriesGrouping series;
     final RuleContext context;
     /** How long the condition must hold (the setting {@code for}), or how long the {@code silence} must last. */
-    final long delay;
+    final long delayMillis;
 
     /** How long the condition must be over before the alarm clears. */
-    final long clearAfter;
+    final long clearDelayMillis;
     final Expiry expiry;
     /**
      * The priority, or empty if none is set. With {@code limits} it is never empty, so that expressions can read it
@@ -48,47 +48,47 @@ final class AlarmSettings {
     final String text;
     final boolean hasText;
     /** The top-level fields that {@code when} reads. */
-    final Set<String> fields;
+    final Set<String> whenFields;
 
     private final Optional<Expression> when;
     private final Optional<Expression> until;
     /** The fields that the alarm compares with numbers. */
-    private final List<String> compared;
+    private final List<String> comparedFields;
 
     private final Set<String> untilFields;
 
     AlarmSettings(RuleSettings settings) {
         hasLimits = settings.has("limits");
-        String by = hasLimits && !settings.has("by") ? Limits.MACHINE : settings.text("by");
-        series = new Series(by, settings.text("time"), settings.context.timeZone());
+        String by = hasLimits && !settings.has("by") ? LimitTable.MACHINE_FIELD : settings.text("by");
+        series = new SeriesGrouping(by, settings.text("time"), settings.context.timeZone());
         context = settings.context;
-        when = settings.expression("when");
-        until = settings.expression("until");
-        fields = when.map(Expression::fields).orElse(Set.of());
+        when = settings.parseExpression("when");
+        until = settings.parseExpression("until");
+        whenFields = when.map(Expression::fields).orElse(Set.of());
         untilFields = until.map(Expression::fields).orElse(Set.of());
-        compared = hasLimits
-                ? List.of(LimitRule.VALUE)
-                : TagValues.comparedIn(settings.text("when")).stream()
+        comparedFields = hasLimits
+                ? List.of(LimitRule.VALUE_FIELD)
+                : TagValues.limitsInCondition(settings.text("when")).stream()
                         .map(Limit::tag)
                         .distinct()
                         .toList();
-        boolean silence = settings.has("silence");
+        boolean hasSilence = settings.has("silence");
         // The fallback 1 keeps an invalid 'silence' from also causing the error below.
-        delay = silence ? settings.millis("silence", 1) : settings.millis("for", 0);
-        if (silence && delay == 0) {
-            settings.fault("'silence' must be longer than 0", "as in: 30s", "silence");
+        delayMillis = hasSilence ? settings.millis("silence", 1) : settings.millis("for", 0);
+        if (hasSilence && delayMillis == 0) {
+            settings.addError("'silence' must be longer than 0", "as in: 30s", "silence");
         }
-        clearAfter = settings.millis("clearAfter", 0);
+        clearDelayMillis = settings.millis("clearAfter", 0);
         expiry = Expiry.of(settings);
-        if (expiry.after() > 0 && expiry.after() <= delay) {
-            settings.fault(
+        if (expiry.afterMillis() > 0 && expiry.afterMillis() <= delayMillis) {
+            settings.addError(
                     "'forgetAfter' would forget a thing before its alarm is raised",
-                    "make it longer than '" + (silence ? "silence" : "for") + "'",
+                    "make it longer than '" + (hasSilence ? "silence" : "for") + "'",
                     Expiry.SETTING);
         }
         priority = hasLimits && !settings.has("priority") ? "normal" : settings.text("priority");
         hasText = settings.has("text");
-        String condition = silence ? "No kanban for " + settings.text("silence") : settings.text("when");
+        String condition = hasSilence ? "No kanban for " + settings.text("silence") : settings.text("when");
         text = hasText ? settings.text("text") : hasLimits ? "A tag is beyond its limits" : condition.strip();
         warnOfOverlap(settings);
     }
@@ -106,29 +106,29 @@ final class AlarmSettings {
      * Returns whether the alarm condition holds for a kanban. For {@code silence} it always does, since each kanban
      * starts a new period of silence.
      */
-    boolean holds(Map<String, @Nullable Object> metadata, Scope scope) {
-        return when.isEmpty() || when.get().holds(metadata, scope);
+    boolean conditionHolds(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+        return when.isEmpty() || when.get().isTrue(metadata, scope);
     }
 
     /** Returns whether a kanban is meant only for {@code until}, such as one from a reset button. */
     boolean isReset(Map<String, @Nullable Object> metadata) {
         return untilFields.stream().anyMatch(metadata::containsKey)
-                && fields.stream().noneMatch(metadata::containsKey);
+                && whenFields.stream().noneMatch(metadata::containsKey);
     }
 
     /**
      * Returns whether a kanban clears a raised alarm. No kanban does while {@code when} holds, because the next kanban
      * would raise the alarm again.
      */
-    boolean clears(Map<String, @Nullable Object> metadata, Scope scope) {
+    boolean shouldClear(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
         if (until.isEmpty()) {
-            return isSilence() || !holds(metadata, scope);
+            return isSilence() || !conditionHolds(metadata, scope);
         }
-        if (!until.get().holds(metadata, scope)) {
+        if (!until.get().isTrue(metadata, scope)) {
             return false;
         }
         try {
-            return !holds(metadata, scope);
+            return !conditionHolds(metadata, scope);
         } catch (RuleRefusalException e) {
             // A kanban that is meant for 'until', such as that of a reset button, need not have the fields of 'when'.
             return true;
@@ -137,52 +137,52 @@ final class AlarmSettings {
 
     /** Returns the value that the alarm compares, or null unless that is a single number or boolean. */
     @Nullable
-    Object measured(Map<String, @Nullable Object> metadata) {
-        Object value = compared.size() == 1 ? TagValues.at(metadata, compared.getFirst()) : null;
+    Object measuredValue(Map<String, @Nullable Object> metadata) {
+        Object value = comparedFields.size() == 1 ? TagValues.valueAt(metadata, comparedFields.getFirst()) : null;
         return value instanceof Number || value instanceof Boolean ? value : null;
     }
 
     /** Returns the alarm text with its placeholders filled in. */
-    String text(Map<String, @Nullable Object> metadata, String sender) {
-        return hasText ? fillIn(text, metadata, sender) : text;
+    String formatText(Map<String, @Nullable Object> metadata, String sender) {
+        return hasText ? fillPlaceholders(text, metadata, sender) : text;
     }
 
     /**
      * Fills in the placeholders of a text. A placeholder without a value is left as written or, if it is optional,
      * removed.
      */
-    static String fillIn(String text, Map<String, @Nullable Object> metadata, String sender) {
-        return PLACEHOLDER.matcher(text).replaceAll(found -> {
-            String path = found.group(1);
+    static String fillPlaceholders(String text, Map<String, @Nullable Object> metadata, String sender) {
+        return PLACEHOLDER.matcher(text).replaceAll(match -> {
+            String path = match.group(1);
             Object value = Metadata.has(metadata, path) ? Metadata.get(metadata, path) : null;
             if (path.equals("$sender") && !sender.isEmpty()) {
                 value = sender;
             }
-            String fallback = found.group(2).isEmpty() ? found.group() : "";
-            return Matcher.quoteReplacement(value == null ? fallback : truncate(Metadata.text(value)));
+            String fallback = match.group(2).isEmpty() ? match.group() : "";
+            return Matcher.quoteReplacement(value == null ? fallback : truncate(Metadata.toText(value)));
         });
     }
 
     static String truncate(String value) {
-        return value.codePointCount(0, value.length()) <= MAX_VALUE
+        return value.codePointCount(0, value.length()) <= MAX_VALUE_LENGTH
                 ? value
-                : value.substring(0, value.offsetByCodePoints(0, MAX_VALUE)) + "...";
+                : value.substring(0, value.offsetByCodePoints(0, MAX_VALUE_LENGTH)) + "...";
     }
 
     /** Warns if {@code when} and {@code until} overlap, as {@code heat > 80} and {@code heat < 85} do. */
     private static void warnOfOverlap(RuleSettings settings) {
-        Matcher raises = LIMIT.matcher(settings.text("when"));
-        Matcher clears = LIMIT.matcher(settings.text("until"));
-        if (!raises.matches() || !clears.matches() || !raises.group(1).equals(clears.group(1))) {
+        Matcher raiseMatcher = SIMPLE_COMPARISON.matcher(settings.text("when"));
+        Matcher clearMatcher = SIMPLE_COMPARISON.matcher(settings.text("until"));
+        if (!raiseMatcher.matches() || !clearMatcher.matches() || !raiseMatcher.group(1).equals(clearMatcher.group(1))) {
             return;
         }
-        boolean upper = raises.group(2).equals(">");
-        int order = new BigDecimal(clears.group(3)).compareTo(new BigDecimal(raises.group(3)));
+        boolean isUpperLimit = raiseMatcher.group(2).equals(">");
+        int clearVersusRaise = new BigDecimal(clearMatcher.group(3)).compareTo(new BigDecimal(raiseMatcher.group(3)));
         // They overlap if both compare in the same direction, or if the clear limit lies beyond the raise limit.
-        if (raises.group(2).equals(clears.group(2)) || (upper ? order > 0 : order < 0)) {
-            settings.warning(
+        if (raiseMatcher.group(2).equals(clearMatcher.group(2)) || (isUpperLimit ? clearVersusRaise > 0 : clearVersusRaise < 0)) {
+            settings.addWarning(
                     "holds for values that raise the alarm, and those do not clear it",
-                    "write " + raises.group(1) + (upper ? " < a limit below " : " > a limit above ") + raises.group(3),
+                    "write " + raiseMatcher.group(1) + (isUpperLimit ? " < a limit below " : " > a limit above ") + raiseMatcher.group(3),
                     "until");
         }
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code compute} rule, which transforms kanban with expressions. It splits a kanban into one part per list element
  * ({@code split}), and adds the fields remembered from earlier kanban ({@code keep}). It then filters ({@code where}),
- * sets fields, chooses the connection key, and drops fields. A {@link Budget} limits the work and the output size per
+ * sets fields, chooses the connection key, and drops fields. A {@link WorkBudget} limits the work and the output size per
  * kanban.
  *
  * <p>Fields are remembered separately for each series, which is one value of the field {@code by}, such as a machine.
@@ -21,36 +21,36 @@ import org.jspecify.annotations.Nullable;
 final class ComputeRule implements Rule {
 
     /** The maximum length of a list that is split. No microservice may send more outputs than this for one kanban. */
-    private static final int MAX_ELEMENTS = 1_000;
+    private static final int MAX_SPLIT_ELEMENTS = 1_000;
 
     /** Copying this many fields is charged to the budget as one expression step. */
-    private static final int FIELDS_IN_STEP = 16;
+    private static final int FIELDS_PER_STEP = 16;
 
     /** The path of the list to split, or empty. */
-    private final String split;
+    private final String splitPath;
     private final ZoneId zone;
     private final FieldKeeper keeper;
     private final Optional<Expression> where;
     private final FieldEdits edits;
-    private final Optional<Expression> key;
+    private final Optional<Expression> keyExpression;
 
     ComputeRule(RuleSettings settings) {
-        split = settings.text("split");
-        where = settings.expression("where");
+        splitPath = settings.text("split");
+        where = settings.parseExpression("where");
         edits = new FieldEdits(settings);
-        key = settings.expression("key");
+        keyExpression = settings.parseExpression("key");
         zone = settings.context.zone();
         keeper = new FieldKeeper(settings);
     }
 
     @Override
     public boolean keepsState() {
-        return !keeper.isEmpty();
+        return !keeper.keepsNothing();
     }
 
     @Override
-    public boolean sends(String connectionKey) {
-        return key.isPresent();
+    public boolean canSendKey(String connectionKey) {
+        return keyExpression.isPresent();
     }
 
     @Override
@@ -65,39 +65,39 @@ final class ComputeRule implements Rule {
         if (action.isPresent()) {
             return keeper.forget(state, action.get());
         }
-        Scope scope = new Scope(input.time(), input.sender(), zone, input.budget());
-        FieldKeeper.Changes kept = keeper.new Changes(state);
-        List<Output> outputs = new ArrayList<>(1);
-        long allowance = Metadata.size(input.metadata());
-        for (Map<String, @Nullable Object> part : parts(input.metadata(), input.budget())) {
-            Map<String, Object> group = keeper.series.group(part);
-            Map<String, @Nullable Object> metadata = kept.read(group, part, input.sender());
-            if (where.isEmpty() || where.get().holds(metadata, scope)) {
-                metadata = edits.set(metadata, scope);
-                allowance = charge(input.budget(), Metadata.size(metadata), allowance);
-                outputs.add(Output.of(input.kanban(), key(metadata, scope), metadata, input.time()));
+        ExpressionScope scope = new ExpressionScope(input.time(), input.sender(), zone, input.budget());
+        FieldKeeper.Changes changes = keeper.new Changes(state);
+        List<RuleOutput> outputs = new ArrayList<>(1);
+        long freeBytes = Metadata.estimateSize(input.metadata());
+        for (Map<String, @Nullable Object> part : splitIntoParts(input.metadata(), input.budget())) {
+            Map<String, Object> group = keeper.series.groupIn(part);
+            Map<String, @Nullable Object> metadata = changes.mergeReading(group, part, input.sender());
+            if (where.isEmpty() || where.get().isTrue(metadata, scope)) {
+                metadata = edits.setFields(metadata, scope);
+                freeBytes = charge(input.budget(), Metadata.estimateSize(metadata), freeBytes);
+                outputs.add(RuleOutput.of(input.kanban(), evaluateKey(metadata, scope), metadata, input.time()));
                 // Also remember the values that the expressions have given to kept fields.
-                kept.join(group, outputs.getLast().metadata());
+                changes.merge(group, outputs.getLast().metadata());
             }
         }
         // Record which machine the kept values came from, for the health alert about mixed machines.
-        kept.recordOrigin(input);
-        return kept.step(outputs.stream().map(edits::drop).toList(), input.time(), now);
+        changes.recordOrigin(input);
+        return changes.toStep(outputs.stream().map(edits::dropFields).toList(), input.time(), now);
     }
 
     @Override
-    public Step erase(RuleState state, Erasure erasure) {
+    public Step erase(RuleState state, ErasureFilter erasure) {
         return keeper.erase(state, erasure);
     }
 
     @Override
-    public List<KeptFields> kept(RuleState state) {
+    public List<KeptFields> keptFields(RuleState state) {
         return keeper.list(state);
     }
 
     @Override
     public Optional<String> mixingAlert(long now) {
-        return keeper.origins.report(now);
+        return keeper.mixingDetector.currentAlert(now);
     }
 
     /** Removes the state entry whose timer is due. This rule uses timers only to expire entries. */
@@ -109,45 +109,45 @@ final class ComputeRule implements Rule {
     /**
      * Charges an output's size to the budget, and returns how many bytes are still free of charge.
      *
-     * @param allowance the bytes that are free of charge before this output; initially the size of the input
+     * @param freeBytes the bytes that are free of charge before this output; initially the size of the input
      */
-    private long charge(Budget budget, long size, long allowance) {
-        if (!split.isEmpty()) {
-            budget.addPart();
+    private long charge(WorkBudget budget, long size, long freeBytes) {
+        if (!splitPath.isEmpty()) {
+            budget.addSplitPart();
         }
-        budget.grow(Math.max(0, size - allowance));
-        return Math.max(0, allowance - size);
+        budget.addGrowth(Math.max(0, size - freeBytes));
+        return Math.max(0, freeBytes - size);
     }
 
     /**
      * Returns the parts of a split. They are created lazily, so that the budget stops a split before it fills the heap.
      */
-    private Iterable<Map<String, @Nullable Object>> parts(Map<String, @Nullable Object> metadata, Budget budget) {
-        if (split.isEmpty()) {
+    private Iterable<Map<String, @Nullable Object>> splitIntoParts(Map<String, @Nullable Object> metadata, WorkBudget budget) {
+        if (splitPath.isEmpty()) {
             return List.of(metadata);
         }
-        Object value = Metadata.get(metadata, split);
+        Object value = Metadata.get(metadata, splitPath);
         if (!(value instanceof List<?> list)) {
-            throw new RuleRefusalException(split + " is " + Metadata.describe(value) + ", but 'split' needs a list");
+            throw new RuleRefusalException(splitPath + " is " + Metadata.describeType(value) + ", but 'split' needs a list");
         }
-        if (list.size() > MAX_ELEMENTS) {
+        if (list.size() > MAX_SPLIT_ELEMENTS) {
             throw new RuleRefusalException(
-                    split + " has " + list.size() + " elements, but 'split' takes at most " + MAX_ELEMENTS);
+                    splitPath + " has " + list.size() + " elements, but 'split' takes at most " + MAX_SPLIT_ELEMENTS);
         }
-        budget.addSteps(list.size() * (1L + metadata.size() / FIELDS_IN_STEP));
+        budget.addSteps(list.size() * (1L + metadata.size() / FIELDS_PER_STEP));
         return () -> list.stream()
-                .map(element -> Metadata.with(metadata, split, element))
+                .map(element -> Metadata.with(metadata, splitPath, element))
                 .iterator();
     }
 
-    private String key(Map<String, @Nullable Object> metadata, Scope scope) {
-        if (key.isEmpty()) {
+    private String evaluateKey(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+        if (keyExpression.isEmpty()) {
             return Kanban.DEFAULT_KEY;
         }
-        Object value = key.get().value(metadata, scope);
+        Object value = keyExpression.get().evaluateToJson(metadata, scope);
         if (value == null || value instanceof Map || value instanceof List) {
             throw new RuleRefusalException(
-                    "'key' gives " + Metadata.describe(value) + ", but a connection key is a text");
+                    "'key' gives " + Metadata.describeType(value) + ", but a connection key is a text");
         }
         return value.toString();
     }

@@ -51,66 +51,66 @@ public record Coverage(int limits, List<Blind> blind) {
     /**
      * Computes the current coverage.
      *
-     * @param expected the machines that the rule's senders are configured to read
-     * @param unreachable returns the sides (low, high) of a limit that its tag's type can't violate
+     * @param expectedMachines the machines that the rule's senders are configured to read
+     * @param unreachableSides returns the sides (low, high) of a limit that its tag's type can't violate
      * @param now the device's wall clock, in epoch milliseconds
      */
     public static Coverage of(
-            Limits limits,
+            LimitTable limits,
             List<LastReading> readings,
-            Collection<String> expected,
-            Function<Limit, List<String>> unreachable,
+            Collection<String> expectedMachines,
+            Function<Limit, List<String>> unreachableSides,
             long now) {
-        Map<String, List<LastReading>> machines =
+        Map<String, List<LastReading>> readingsByMachine =
                 new TreeMap<>(readings.stream().collect(Collectors.groupingBy(LastReading::machine)));
-        expected.forEach(machine -> machines.putIfAbsent(machine, List.of()));
+        expectedMachines.forEach(machine -> readingsByMachine.putIfAbsent(machine, List.of()));
         // Add the machines that only the limits file names. The file may use a short name for a known machine, such as
         // "left" for "ovens/left".
         Set<String> knownNames =
-                machines.keySet().stream().flatMap(Limits::namesOf).collect(Collectors.toSet());
+                readingsByMachine.keySet().stream().flatMap(LimitTable::namesOf).collect(Collectors.toSet());
         limits.byMachine().keySet().stream()
-                .filter(named -> !named.isEmpty() && !knownNames.contains(named))
-                .forEach(named -> machines.putIfAbsent(named, List.of()));
-        if (machines.isEmpty()) {
-            machines.put("", List.of());
+                .filter(name -> !name.isEmpty() && !knownNames.contains(name))
+                .forEach(name -> readingsByMachine.putIfAbsent(name, List.of()));
+        if (readingsByMachine.isEmpty()) {
+            readingsByMachine.put("", List.of());
         }
-        Set<String> arriving = new HashSet<>();
+        Set<String> arrivingTags = new HashSet<>();
         List<Blind> blind = new ArrayList<>();
-        int count = 0;
-        for (Map.Entry<String, List<LastReading>> machine : machines.entrySet()) {
-            Limits.Rows own = limits.rowsOf(machine.getKey());
-            List<Limit> rows = own.limits();
-            char[] marks = marks(own, machine.getValue(), now);
-            count += rows.size();
+        int limitCount = 0;
+        for (Map.Entry<String, List<LastReading>> machine : readingsByMachine.entrySet()) {
+            LimitTable.Rows machineRows = limits.rowsOf(machine.getKey());
+            List<Limit> rows = machineRows.limits();
+            char[] marks = bestMarks(machineRows, machine.getValue(), now);
+            limitCount += rows.size();
             for (int i = 0; i < marks.length; i++) {
                 Limit row = rows.get(i);
                 // Find the bounds that the tag's type can't violate. The mark UNREACHABLE is only given to a boolean
                 // tag, so its range is false to true.
-                List<String> sides = marks[i] == LastReading.CANNOT_RING
-                        ? row.unreachable(false, true)
-                        : marks[i] == LastReading.CHECKED ? unreachable.apply(row) : List.of();
+                List<String> sides = marks[i] == LastReading.UNREACHABLE
+                        ? row.unreachableSides(false, true)
+                        : marks[i] == LastReading.CHECKED ? unreachableSides.apply(row) : List.of();
                 if (!sides.isEmpty()) {
                     // Raise a health alert only if the row has no side left that can be violated.
-                    boolean allSides =
+                    boolean isFullyUnreachable =
                             sides.size() > 1 || Double.isInfinite(row.low()) || Double.isInfinite(row.high());
                     blind.add(new Blind(
-                            machine.getKey(), row.key(), 1, "impossible", unreachableReason(sides), allSides));
+                            machine.getKey(), row.key(), 1, "impossible", unreachableReason(sides), isFullyUnreachable));
                 }
             }
             IntStream.range(0, marks.length)
                     .filter(i -> marks[i] != LastReading.MISSING
                             && !machine.getValue().isEmpty())
-                    .forEach(i -> arriving.add(rows.get(i).key()));
-            blind.addAll(blind(machine.getKey(), machine.getValue(), rows, marks));
+                    .forEach(i -> arrivingTags.add(rows.get(i).key()));
+            blind.addAll(describeBlindLimits(machine.getKey(), machine.getValue(), rows, marks));
         }
         // If a limit for all machines lacks its tag on this machine, but another machine sends that tag, raise no
         // health alert. Different kinds of machines may share one limits file.
         blind.replaceAll(entry -> entry.cause().equals("missing")
-                        && arriving.contains(entry.tag())
-                        && !limits.hasOwnRow(entry.machine(), entry.tag())
+                        && arrivingTags.contains(entry.tag())
+                        && !limits.hasMachineSpecificRow(entry.machine(), entry.tag())
                 ? new Blind(entry.machine(), entry.tag(), 1, entry.cause(), entry.reason(), false)
                 : entry);
-        return new Coverage(count, blind);
+        return new Coverage(limitCount, blind);
     }
 
     /** Returns the reason for a limit whose tag can't violate these sides. */
@@ -119,20 +119,20 @@ public record Coverage(int limits, List<Blind> blind) {
     }
 
     /** Returns how many limits are being checked. */
-    public int checked() {
+    public int checkedCount() {
         return limits - blind.stream().mapToInt(Blind::limits).sum();
     }
 
     /** Returns the mark of each limit. If the machine has several senders, the best of their marks applies. */
-    private static char[] marks(Limits.Rows rows, List<LastReading> senders, long now) {
+    private static char[] bestMarks(LimitTable.Rows rows, List<LastReading> lastReadings, long now) {
         char[] best = new char[rows.limits().size()];
-        boolean active = senders.stream().anyMatch(reading -> !reading.isSilent(now));
-        Arrays.fill(best, active ? LastReading.MISSING : LastReading.SILENT);
-        for (LastReading sender : senders) {
-            char[] marks = sender.marksFor(rows);
+        boolean isSending = lastReadings.stream().anyMatch(reading -> !reading.isSilent(now));
+        Arrays.fill(best, isSending ? LastReading.MISSING : LastReading.SILENT);
+        for (LastReading reading : lastReadings) {
+            char[] marks = reading.marksFor(rows);
             for (int i = 0; i < best.length; i++) {
-                best[i] = LastReading.better(
-                        best[i], sender.markAt(now, marks[i], rows.limits().get(i)));
+                best[i] = LastReading.betterMark(
+                        best[i], reading.currentMark(now, marks[i], rows.limits().get(i)));
             }
         }
         return best;
@@ -142,16 +142,16 @@ public record Coverage(int limits, List<Blind> blind) {
      * Describes a machine's unchecked limits. A cause that affects the whole machine gets one entry. Other causes get
      * one entry per tag.
      */
-    private static List<Blind> blind(String machine, List<LastReading> senders, List<Limit> rows, char[] marks) {
-        Map<Character, List<String>> byMark = new TreeMap<>();
+    private static List<Blind> describeBlindLimits(String machine, List<LastReading> lastReadings, List<Limit> rows, char[] marks) {
+        Map<Character, List<String>> tagsByMark = new TreeMap<>();
         IntStream.range(0, marks.length)
-                .filter(i -> marks[i] != LastReading.CHECKED && marks[i] != LastReading.CANNOT_RING)
-                .forEach(i -> byMark.computeIfAbsent(marks[i], _ -> new ArrayList<>())
+                .filter(i -> marks[i] != LastReading.CHECKED && marks[i] != LastReading.UNREACHABLE)
+                .forEach(i -> tagsByMark.computeIfAbsent(marks[i], _ -> new ArrayList<>())
                         .add(rows.get(i).key()));
         List<Blind> blind = new ArrayList<>();
-        byMark.forEach((mark, tags) -> {
+        tagsByMark.forEach((mark, tags) -> {
             if (mark == LastReading.SILENT) {
-                blind.add(silent(machine, senders, tags.size()));
+                blind.add(describeSilentMachine(machine, lastReadings, tags.size()));
             } else if (mark == LastReading.WAITING) {
                 blind.add(new Blind(machine, "", tags.size(), "waiting", "waiting for the next full reading", false));
             } else if (mark == LastReading.MISSING) {
@@ -166,11 +166,11 @@ public record Coverage(int limits, List<Blind> blind) {
             } else {
                 // The mark is NULL or INVALID. If it applies to all tags, report them as one entry. This happens behind
                 // a window rule, which sends only nulls while its machine is unreachable.
-                List<String> named = tags.size() > 1 && tags.size() == rows.size() ? List.of("") : tags;
-                named.forEach(tag -> blind.add(new Blind(
+                List<String> reportedTags = tags.size() > 1 && tags.size() == rows.size() ? List.of("") : tags;
+                reportedTags.forEach(tag -> blind.add(new Blind(
                         machine,
                         tag,
-                        tags.size() / named.size(),
+                        tags.size() / reportedTags.size(),
                         "invalid",
                         "no valid value",
                         // Only NULL needs a health alert, because an INVALID value raises the tag's alarm.
@@ -180,16 +180,16 @@ public record Coverage(int limits, List<Blind> blind) {
         return blind;
     }
 
-    private static Blind silent(String machine, List<LastReading> senders, int count) {
-        return senders.stream()
-                .max(Comparator.comparingLong(LastReading::heard))
+    private static Blind describeSilentMachine(String machine, List<LastReading> lastReadings, int limitCount) {
+        return lastReadings.stream()
+                .max(Comparator.comparingLong(LastReading::receivedAt))
                 .map(last -> new Blind(
                         machine,
                         "",
-                        count,
+                        limitCount,
                         "silent",
-                        last.offline().isEmpty() ? "no reading since " + Times.text(last.heard()) : last.offline(),
+                        last.offlineReason().isEmpty() ? "no reading since " + RuleTimeFormat.format(last.receivedAt()) : last.offlineReason(),
                         true))
-                .orElse(new Blind(machine, "", count, "unheard", "no reading has arrived", !machine.isEmpty()));
+                .orElse(new Blind(machine, "", limitCount, "unheard", "no reading has arrived", !machine.isEmpty()));
     }
 }

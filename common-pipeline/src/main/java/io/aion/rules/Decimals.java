@@ -26,12 +26,12 @@ final class Decimals {
     }
 
     /** Returns the decimal stored under a key, or 0 if there is none. */
-    static BigDecimal stored(Map<String, @Nullable Object> state, String key) {
+    static BigDecimal readStored(Map<String, @Nullable Object> state, String key) {
         return state.get(key) instanceof String text ? new BigDecimal(text) : BigDecimal.ZERO;
     }
 
     /** Converts a decimal to the type that a kanban uses: Double, Long or BigInteger. */
-    static Object number(BigDecimal decimal) {
+    static Object toNumber(BigDecimal decimal) {
         if (decimal.scale() > 0) {
             return decimal.doubleValue();
         }
@@ -40,7 +40,7 @@ final class Decimals {
     }
 
     /** Converts milliseconds to seconds, as an integer if possible. */
-    static Object seconds(long millis) {
-        return number(BigDecimal.valueOf(millis, 3).stripTrailingZeros());
+    static Object toSeconds(long millis) {
+        return toNumber(BigDecimal.valueOf(millis, 3).stripTrailingZeros());
     }
 }

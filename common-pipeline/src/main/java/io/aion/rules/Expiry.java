@@ -10,40 +10,40 @@ import org.jspecify.annotations.Nullable;
  * <p>The expiry is stored in an entry's value, and not in its wake-up time {@link StateEntry#due}. After a rollback, an
  * earlier release would mistake that wake-up time for one of its own timers.
  *
- * @param after how long an entry may be idle, or 0 if nothing expires
+ * @param afterMillis how long an entry may be idle, or 0 if nothing expires
  */
-record Expiry(long after) {
+record Expiry(long afterMillis) {
 
     /** The key of the expiry in an entry. */
     static final String KEY = "expiry";
 
     static final String SETTING = "forgetAfter";
 
-    private static final String LAST_SEEN = "heard";
-    private static final String AT = "at";
+    private static final String LAST_SEEN_KEY = "heard";
+    private static final String EXPIRES_AT_KEY = "at";
 
     static Expiry of(RuleSettings settings) {
         // The fallback 1 tells an absent setting from an explicit 0.
         if (settings.millis(SETTING, 1) == 0) {
-            settings.fault("'forgetAfter' must be longer than 0", "as in: 7d", SETTING);
+            settings.addError("'forgetAfter' must be longer than 0", "as in: 7d", SETTING);
         }
         return new Expiry(settings.millis(SETTING, 0));
     }
 
     /** Returns when an entry expires, or {@link StateEntry#NEVER}. */
     static long expiresAt(Map<String, @Nullable Object> entry) {
-        return Metadata.getLong(Metadata.object(entry.get(KEY)), AT, StateEntry.NEVER);
+        return Metadata.getLong(Metadata.asObject(entry.get(KEY)), EXPIRES_AT_KEY, StateEntry.NEVER);
     }
 
     /** Returns the time between an entry's last kanban and its expiry. */
     static long idleMillis(Map<String, @Nullable Object> entry) {
-        return expiresAt(entry) - Metadata.getLong(Metadata.object(entry.get(KEY)), LAST_SEEN);
+        return expiresAt(entry) - Metadata.getLong(Metadata.asObject(entry.get(KEY)), LAST_SEEN_KEY);
     }
 
     /** Returns the value to store under {@link #KEY} when a kanban arrives. */
     @Nullable
-    Object renewed(long now) {
-        return after == 0 ? null : Map.of(LAST_SEEN, now, AT, now + after);
+    Object renewedValue(long now) {
+        return afterMillis == 0 ? null : Map.of(LAST_SEEN_KEY, now, EXPIRES_AT_KEY, now + afterMillis);
     }
 
     /**
@@ -51,10 +51,10 @@ record Expiry(long after) {
      * from now. If a shorter setting makes the entry overdue, it expires now and not in the past.
      */
     @Nullable
-    Object adjusted(Map<String, @Nullable Object> entry, long now) {
-        long lastSeen = Metadata.getLong(Metadata.object(entry.get(KEY)), LAST_SEEN, now);
-        return after == 0
+    Object adjustedValue(Map<String, @Nullable Object> entry, long now) {
+        long lastSeen = Metadata.getLong(Metadata.asObject(entry.get(KEY)), LAST_SEEN_KEY, now);
+        return afterMillis == 0
                 ? null
-                : Map.of(LAST_SEEN, lastSeen, AT, Math.max(lastSeen + after, Math.min(now, expiresAt(entry))));
+                : Map.of(LAST_SEEN_KEY, lastSeen, EXPIRES_AT_KEY, Math.max(lastSeen + afterMillis, Math.min(now, expiresAt(entry))));
     }
 }

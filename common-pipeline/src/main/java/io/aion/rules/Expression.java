@@ -4,7 +4,7 @@ import com.dashjoin.jsonata.JException;
 import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Parser.Symbol;
 import io.aion.rules.jsonata.CallContext;
-import io.aion.rules.jsonata.Corrections;
+import io.aion.rules.jsonata.JsonataCorrections;
 import io.aion.rules.jsonata.ExpressionLinter;
 import io.aion.rules.jsonata.FieldsRead;
 import io.aion.rules.jsonata.SyntaxTree;
@@ -18,30 +18,30 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSONata expression in the settings of a rule, evaluated on a kanban's metadata. {@link Evaluation} makes it
+ * A JSONata expression in the settings of a rule, evaluated on a kanban's metadata. {@link EvaluationGuard} makes it
  * stricter than JSONata: for example, a missing field is an error.
  */
 final class Expression {
 
     /** The functions that are forbidden, because a dry run would not reproduce their live results. */
-    private static final Set<String> NOT_REPEATABLE = Set.of("random", "shuffle");
+    private static final Set<String> RANDOM_FUNCTIONS = Set.of("random", "shuffle");
 
-    private static final Set<String> CONDITIONS = Set.of("when", "until", "where");
+    private static final Set<String> CONDITION_SETTINGS = Set.of("when", "until", "where");
 
-    private final String setting;
+    private final String settingName;
     private final Jsonata jsonata;
     private final String text;
     /** The nodes that may refer to a missing field. */
-    private final Set<Symbol> optional;
+    private final Set<Symbol> optionalNodes;
 
     /**
      * Parses an expression.
      *
-     * @param setting the name used in error messages, such as {@code set.bar}
+     * @param settingName the name used in error messages, such as {@code set.bar}
      * @throws InvalidTextException if the expression is invalid
      */
-    Expression(String setting, String text) {
-        this.setting = setting;
+    Expression(String settingName, String text) {
+        this.settingName = settingName;
         this.text = text;
         jsonata = parse(text);
         jsonata.setValidateInput(false);
@@ -50,15 +50,15 @@ final class Expression {
         List<Symbol> nodes = new ArrayList<>(SyntaxTree.nodes(jsonata));
         nodes.sort(Comparator.comparingInt(SyntaxTree::position));
         checkCalls(nodes);
-        optional = Corrections.apply(jsonata);
+        optionalNodes = JsonataCorrections.apply(jsonata);
     }
 
     /**
      * Returns the constructs that are valid but probably unintended. They are only warnings, because a services.yml
      * with them may already be in use.
      */
-    List<ExpressionLinter.Mistake> warnings() {
-        return ExpressionLinter.lint(text, CONDITIONS.contains(setting));
+    List<ExpressionLinter.Finding> warnings() {
+        return ExpressionLinter.lint(text, CONDITION_SETTINGS.contains(settingName));
     }
 
     /** Returns the top-level fields that the expression reads. */
@@ -67,29 +67,29 @@ final class Expression {
     }
 
     /** Evaluates the expression as a condition, using JSONata's {@code $boolean}. An undefined result is false. */
-    boolean holds(Map<String, @Nullable Object> metadata, Scope scope) {
+    boolean isTrue(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
         Object result = evaluate(metadata, scope);
         return result != null && Jsonata.boolize(result);
     }
 
     /** Evaluates the expression to a JSON value. */
     @Nullable
-    Object value(Map<String, @Nullable Object> metadata, Scope scope) {
+    Object evaluateToJson(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
         Object result = evaluate(metadata, scope);
         if (result == null) {
             throw new RuleRefusalException(
-                    "'" + setting + "' has no value for this kanban; give it one with ??, as in: a[0] ?? null");
+                    "'" + settingName + "' has no value for this kanban; give it one with ??, as in: a[0] ?? null");
         }
         return toJson(result, new int[1]);
     }
 
-    private @Nullable Object evaluate(Map<String, @Nullable Object> metadata, Scope scope) {
-        Evaluation evaluation = new Evaluation(optional, metadata.keySet(), scope.budget());
+    private @Nullable Object evaluate(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+        EvaluationGuard guard = new EvaluationGuard(optionalNodes, metadata.keySet(), scope.budget());
         try {
             return new CallContext(scope.time(), scope.zone())
-                    .run(() -> jsonata.evaluate(Corrections.input(metadata), evaluation.frame(scope.sender())));
+                    .run(() -> jsonata.evaluate(JsonataCorrections.toLibraryValue(metadata), guard.newFrame(scope.sender())));
         } catch (RuntimeException | StackOverflowError e) {
-            throw new RuleRefusalException(evaluation.reason(e) + " (in '" + setting + "')");
+            throw new RuleRefusalException(guard.explainFailure(e) + " (in '" + settingName + "')");
         }
     }
 
@@ -100,14 +100,14 @@ final class Expression {
      *     same inner list repeatedly can expand to billions of values
      */
     private @Nullable Object toJson(@Nullable Object value, int[] count) {
-        if (++count[0] > Evaluation.MAX_ELEMENTS) {
-            throw new RuleRefusalException("'" + setting + "' gives more than " + Evaluation.MAX_ELEMENTS + " values");
+        if (++count[0] > EvaluationGuard.MAX_ELEMENTS) {
+            throw new RuleRefusalException("'" + settingName + "' gives more than " + EvaluationGuard.MAX_ELEMENTS + " values");
         }
         return switch (value) {
             case null -> null;
             case Double number
             when !Double.isFinite(number) ->
-                throw new RuleRefusalException("'" + setting + "' gives a number that is not finite");
+                throw new RuleRefusalException("'" + settingName + "' gives a number that is not finite");
             case String _, Boolean _, Number _ -> value;
             case List<?> list -> {
                 List<@Nullable Object> copy = new ArrayList<>();
@@ -122,7 +122,7 @@ final class Expression {
             case Object other when Jsonata.NULL_VALUE.equals(other) -> null;
             default ->
                 throw new RuleRefusalException(
-                        "'" + setting + "' gives a function, not a value; call it, as in: $sum(a)");
+                        "'" + settingName + "' gives a function, not a value; call it, as in: $sum(a)");
         };
     }
 
@@ -130,25 +130,25 @@ final class Expression {
     private void checkCalls(List<Symbol> nodes) {
         // Find the names that the expression declares itself. Each call of $f has one variable node for f. Any further
         // variable node for f is taken as its declaration: an assignment or a parameter.
-        Set<String> declared = new HashSet<>();
-        List<String> calls =
+        Set<String> declaredNames = new HashSet<>();
+        List<String> unmatchedCalls =
                 new ArrayList<>(nodes.stream().map(SyntaxTree::calledName).toList());
         for (Symbol node : nodes) {
-            if (SyntaxTree.type(node).equals("variable") && !calls.remove(SyntaxTree.value(node))) {
-                declared.add(SyntaxTree.value(node));
+            if (SyntaxTree.type(node).equals("variable") && !unmatchedCalls.remove(SyntaxTree.value(node))) {
+                declaredNames.add(SyntaxTree.value(node));
             }
         }
         for (Symbol node : nodes) {
             String name = SyntaxTree.calledName(node);
             // A call's position is after its opening parenthesis, so step back over "$name(".
             int offset = Math.max(0, SyntaxTree.position(node) - name.length() - 2);
-            if (NOT_REPEATABLE.contains(name)) {
+            if (RANDOM_FUNCTIONS.contains(name)) {
                 throw new InvalidTextException(
                         offset, "calls $" + name + ", but a rule must give the same result each time", "");
             }
             // A built-in function evaluates to a value on its own, while an unknown name gives null.
             if (!name.isEmpty()
-                    && !declared.contains(name)
+                    && !declaredNames.contains(name)
                     && Jsonata.jsonata("$" + name).evaluate(null) == null) {
                 throw new InvalidTextException(offset, "calls $" + name + ", which is not a JSONata function", "");
             }
@@ -164,14 +164,14 @@ final class Expression {
         } catch (JException e) {
             int position = Math.clamp(e.getLocation(), 1, text.length());
             throw new InvalidTextException(
-                    position - 1, "is not valid JSONata at character " + position + ": " + e.getMessage(), hint(text));
+                    position - 1, "is not valid JSONata at character " + position + ": " + e.getMessage(), syntaxHint(text));
         } catch (RuntimeException | StackOverflowError e) {
-            throw new InvalidTextException(0, "is not valid JSONata", hint(text));
+            throw new InvalidTextException(0, "is not valid JSONata", syntaxHint(text));
         }
     }
 
     /** Guesses the cause of a syntax error, and returns advice or an empty text. */
-    private static String hint(String text) {
+    private static String syntaxHint(String text) {
         if (text.contains("==") || text.contains("&&") || text.contains("||") || text.matches("(?s).*![^=].*")) {
             return "JSONata writes =, and, or and $not(...)";
         }
@@ -180,9 +180,9 @@ final class Expression {
         }
         // Mask keywords and quoted text. Then look for field names that need backticks, such as "motor load", "2nd" or
         // "load %".
-        String names = text.replaceAll("\\b(and|or|in)\\b|'[^']*'|\"[^\"]*\"|`[^`]*`", "=");
-        return names.matches("(?s).*(\\p{L} +[\\p{L}0-9]|\\b[0-9]+\\p{L}|\\p{L} ?[(\\[]?[%#]).*")
-                ? ExpressionLinter.BACKTICKS
+        String masked = text.replaceAll("\\b(and|or|in)\\b|'[^']*'|\"[^\"]*\"|`[^`]*`", "=");
+        return masked.matches("(?s).*(\\p{L} +[\\p{L}0-9]|\\b[0-9]+\\p{L}|\\p{L} ?[(\\[]?[%#]).*")
+                ? ExpressionLinter.BACKTICKS_HINT
                 : "";
     }
 }

@@ -11,29 +11,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class FieldEdits {
 
-    private final Map<String, Expression> set = new LinkedHashMap<>();
-    private final List<?> drop;
+    private final Map<String, Expression> expressionByField = new LinkedHashMap<>();
+    private final List<?> fieldsToDrop;
 
     FieldEdits(RuleSettings settings) {
-        for (String field : settings.object("set").keySet()) {
-            settings.expression("set", field).ifPresent(expression -> set.put(field, expression));
+        for (String field : settings.getObject("set").keySet()) {
+            settings.parseExpression("set", field).ifPresent(expression -> expressionByField.put(field, expression));
         }
-        drop = settings.list("drop");
+        fieldsToDrop = settings.getList("drop");
     }
 
     /** Sets the fields in order. Each expression sees the results of the earlier ones. */
-    Map<String, @Nullable Object> set(Map<String, @Nullable Object> metadata, Scope scope) {
-        Map<String, @Nullable Object> copy = set.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
-        set.forEach((field, expression) -> Metadata.put(copy, field, expression.value(copy, scope)));
+    Map<String, @Nullable Object> setFields(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+        Map<String, @Nullable Object> copy = expressionByField.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
+        expressionByField.forEach((field, expression) -> Metadata.put(copy, field, expression.evaluateToJson(copy, scope)));
         return copy;
     }
 
-    Output drop(Output output) {
-        if (drop.isEmpty()) {
+    RuleOutput dropFields(RuleOutput output) {
+        if (fieldsToDrop.isEmpty()) {
             return output;
         }
         Map<String, @Nullable Object> copy = new LinkedHashMap<>(output.metadata());
-        drop.forEach(field -> Metadata.remove(copy, field.toString()));
-        return Output.of(output.kanban(), output.key(), copy, output.time());
+        fieldsToDrop.forEach(field -> Metadata.remove(copy, field.toString()));
+        return RuleOutput.of(output.kanban(), output.key(), copy, output.time());
     }
 }

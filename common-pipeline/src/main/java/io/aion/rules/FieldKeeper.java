@@ -27,46 +27,46 @@ import org.jspecify.annotations.Nullable;
  */
 final class FieldKeeper {
 
-    private static final String FIELDS = "fields";
+    private static final String FIELDS_KEY = "fields";
     /** The key of a map in the entry, which records for each field the sender and machine that last supplied it. */
-    private static final String READ_FROM = "read";
+    private static final String SUPPLIERS_KEY = "read";
 
     /** The entry key for the time at which a field last changed. */
-    private static final String CHANGED = "changed";
+    private static final String CHANGED_AT_KEY = "changed";
 
     /**
      * Marks the name of a backup entry. A backup holds the fields that were removed from {@code keep}, in case that
      * change is undone within some days. The name of an active entry has three lines: {@code by}, an empty line and the
      * value. In the name of its backup, this marker fills the empty line.
      */
-    private static final String ASIDE = "\naside\n";
+    private static final String BACKUP_MARKER = "\naside\n";
 
-    private static final long ASIDE_MILLIS =
-            Duration.ofDays(RuleState.KEPT_DAYS).toMillis();
+    private static final long BACKUP_RETENTION_MILLIS =
+            Duration.ofDays(RuleState.UNUSED_RETENTION_DAYS).toMillis();
 
-    final Series series;
-    final OriginWatch origins;
-    private final Sources sources;
+    final SeriesGrouping series;
+    final MixingDetector mixingDetector;
+    private final RuleSources sources;
     private final Expiry expiry;
-    private final Map<String, @Nullable Object> initial = new LinkedHashMap<>();
+    private final Map<String, @Nullable Object> initialValues = new LinkedHashMap<>();
 
     FieldKeeper(RuleSettings settings) {
-        series = Series.of(settings);
+        series = SeriesGrouping.of(settings);
         sources = settings.context.sources();
-        origins = new OriginWatch(settings);
+        mixingDetector = new MixingDetector(settings);
         expiry = Expiry.of(settings);
         // Convert each initial value from its type in the settings to the type that a kanban uses.
-        settings.object("keep")
-                .forEach((field, value) -> initial.put(
+        settings.getObject("keep")
+                .forEach((field, value) -> initialValues.put(
                         field,
                         value instanceof BigDecimal decimal
-                                ? Decimals.number(decimal)
+                                ? Decimals.toNumber(decimal)
                                 : value instanceof NullSetting ? null : value));
-        if (settings.has("keep") && initial.isEmpty()) {
-            settings.fault("'keep' names no field", "as in: {order: null}", "keep");
+        if (settings.has("keep") && initialValues.isEmpty()) {
+            settings.addError("'keep' names no field", "as in: {order: null}", "keep");
         }
-        if (initial.containsKey(series.by())) {
-            settings.fault(
+        if (initialValues.containsKey(series.by())) {
+            settings.addError(
                     "each kanban needs '" + series.by() + "' for 'by', so it can't be kept",
                     "remove it from 'keep'",
                     "keep",
@@ -74,8 +74,8 @@ final class FieldKeeper {
         }
     }
 
-    boolean isEmpty() {
-        return initial.isEmpty();
+    boolean keepsNothing() {
+        return initialValues.isEmpty();
     }
 
     /**
@@ -83,55 +83,55 @@ final class FieldKeeper {
      * again.
      */
     Step start(RuleState state, long now) {
-        Map<String, StateEntry> wanted = new HashMap<>();
+        Map<String, StateEntry> newEntries = new HashMap<>();
         state.entries().keySet().stream()
                 .map(FieldKeeper::activeName)
                 .distinct()
-                .filter(name -> name.startsWith(series.prefix()))
+                .filter(name -> name.startsWith(series.entryPrefix()))
                 .forEach(name -> {
-                    Map<String, @Nullable Object> merged = merged(state, name);
-                    Object expires = expiry.adjusted(merged, now);
-                    Map<String, @Nullable Object> rest = retain(merged, (field, _) -> !initial.containsKey(field));
+                    Map<String, @Nullable Object> merged = mergeWithBackup(state, name);
+                    Object expiryValue = expiry.adjustedValue(merged, now);
+                    Map<String, @Nullable Object> backup = retainFields(merged, (field, _) -> !initialValues.containsKey(field));
                     // An unchanged backup keeps its deletion time. Unlike the active entry, a backup is evictable: it
                     // may be deleted earlier if the state is full.
-                    boolean same = Objects.equals(
-                            rest.get(FIELDS), state.value(asideName(name)).get(FIELDS));
-                    wanted.put(
+                    boolean isBackupUnchanged = Objects.equals(
+                            backup.get(FIELDS_KEY), state.value(backupName(name)).get(FIELDS_KEY));
+                    newEntries.put(
                             name,
                             new StateEntry(
-                                    withExpiry(retain(merged, (field, _) -> initial.containsKey(field)), expires),
+                                    withExpiry(retainFields(merged, (field, _) -> initialValues.containsKey(field)), expiryValue),
                                     StateEntry.NEVER,
                                     false));
-                    wanted.put(
-                            asideName(name),
+                    newEntries.put(
+                            backupName(name),
                             new StateEntry(
-                                    withExpiry(rest, expires),
-                                    same ? state.due(asideName(name)) : now + ASIDE_MILLIS,
+                                    withExpiry(backup, expiryValue),
+                                    isBackupUnchanged ? state.dueTime(backupName(name)) : now + BACKUP_RETENTION_MILLIS,
                                     true));
                 });
-        wanted.values().removeIf(entry -> entry.value().isEmpty());
+        newEntries.values().removeIf(entry -> entry.value().isEmpty());
         Set<String> removed = new HashSet<>(state.entries().keySet());
-        removed.removeAll(wanted.keySet());
+        removed.removeAll(newEntries.keySet());
         // Write only the entries that differ from the stored ones.
-        wanted.entrySet().removeAll(state.entries().entrySet());
-        return new Step(List.of(), wanted, removed);
+        newEntries.entrySet().removeAll(state.entries().entrySet());
+        return new Step(List.of(), newEntries, removed);
     }
 
     /**
      * Erases a person's data. Matching entries are removed whole, because their fields belong together, like a badge
      * and a name.
      */
-    Step erase(RuleState state, Erasure erasure) {
-        return state.rewrite((name, entry) -> {
-            Map<String, @Nullable Object> all = new LinkedHashMap<>(
-                    Metadata.object(merged(state, activeName(name)).get(FIELDS)));
-            all.putAll(Series.groupOf(name));
-            return erasure.covers(Metadata.nested(all), Metadata.getLong(entry, CHANGED)) ? Map.of() : entry;
+    Step erase(RuleState state, ErasureFilter erasure) {
+        return state.planRewrite((name, entry) -> {
+            Map<String, @Nullable Object> values = new LinkedHashMap<>(
+                    Metadata.asObject(mergeWithBackup(state, activeName(name)).get(FIELDS_KEY)));
+            values.putAll(SeriesGrouping.groupOfEntry(name));
+            return erasure.matches(Metadata.nest(values), Metadata.getLong(entry, CHANGED_AT_KEY)) ? Map.of() : entry;
         });
     }
 
     Step forget(RuleState state, OperatorAction action) {
-        return state.rewrite((name, entry) -> action.forgets(Series.groupOf(name)) ? Map.of() : entry);
+        return state.planRewrite((name, entry) -> action.forgets(SeriesGrouping.groupOfEntry(name)) ? Map.of() : entry);
     }
 
     List<KeptFields> list(RuleState state) {
@@ -139,9 +139,9 @@ final class FieldKeeper {
                 .filter(name -> name.equals(activeName(name)))
                 .sorted()
                 .map(name -> new KeptFields(
-                        Series.groupOf(name),
-                        fields(state.value(name)),
-                        Times.text(Metadata.getLong(state.value(name), CHANGED))))
+                        SeriesGrouping.groupOfEntry(name),
+                        currentValues(state.value(name)),
+                        RuleTimeFormat.format(Metadata.getLong(state.value(name), CHANGED_AT_KEY))))
                 .toList();
     }
 
@@ -149,48 +149,48 @@ final class FieldKeeper {
      * Returns the entry name of a series. 7 and "7" are the same series, because different senders may use different
      * types for the same value.
      */
-    private String name(Map<String, Object> group) {
-        return series.name(
-                group.get(series.by()) instanceof Object value ? Map.of(series.by(), Metadata.text(value)) : group);
+    private String entryName(Map<String, Object> group) {
+        return series.entryName(
+                group.get(series.by()) instanceof Object value ? Map.of(series.by(), Metadata.toText(value)) : group);
     }
 
     /** Returns all kept fields: the values stored in the entry, and the initial values of the others. */
-    private Map<String, @Nullable Object> fields(Map<String, @Nullable Object> entry) {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>(initial);
-        fields.putAll(Metadata.object(entry.get(FIELDS)));
+    private Map<String, @Nullable Object> currentValues(Map<String, @Nullable Object> entry) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(initialValues);
+        fields.putAll(Metadata.asObject(entry.get(FIELDS_KEY)));
         return fields;
     }
 
-    private static String asideName(String name) {
-        return name.replaceFirst("\n\n", ASIDE);
+    private static String backupName(String name) {
+        return name.replaceFirst("\n\n", BACKUP_MARKER);
     }
 
     private static String activeName(String name) {
-        return name.startsWith(ASIDE, name.indexOf('\n')) ? name.replaceFirst(ASIDE, "\n\n") : name;
+        return name.startsWith(BACKUP_MARKER, name.indexOf('\n')) ? name.replaceFirst(BACKUP_MARKER, "\n\n") : name;
     }
 
     /** Returns an active entry merged with the fields of its backup. */
-    private static Map<String, @Nullable Object> merged(RuleState state, String name) {
-        Map<String, @Nullable Object> entry = new HashMap<>(state.value(asideName(name)));
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
-        fields.putAll(Metadata.object(state.value(name).get(FIELDS)));
+    private static Map<String, @Nullable Object> mergeWithBackup(RuleState state, String name) {
+        Map<String, @Nullable Object> entry = new HashMap<>(state.value(backupName(name)));
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(Metadata.asObject(entry.get(FIELDS_KEY)));
+        fields.putAll(Metadata.asObject(state.value(name).get(FIELDS_KEY)));
         entry.putAll(state.value(name));
-        entry.put(FIELDS, fields);
+        entry.put(FIELDS_KEY, fields);
         return entry;
     }
 
     /** Returns the entry with only the matching fields, or an empty map if none match. */
-    private static Map<String, @Nullable Object> retain(
+    private static Map<String, @Nullable Object> retainFields(
             Map<String, @Nullable Object> entry, BiPredicate<String, @Nullable Object> filter) {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(Metadata.asObject(entry.get(FIELDS_KEY)));
         fields.entrySet().removeIf(field -> !filter.test(field.getKey(), field.getValue()));
-        return fields.isEmpty() ? Map.of() : Metadata.with(entry, FIELDS, fields);
+        return fields.isEmpty() ? Map.of() : Metadata.with(entry, FIELDS_KEY, fields);
     }
 
     private static Map<String, @Nullable Object> withExpiry(
-            Map<String, @Nullable Object> entry, @Nullable Object expiry) {
+            Map<String, @Nullable Object> entry, @Nullable Object expiryValue) {
         Map<String, @Nullable Object> copy = new HashMap<>(entry);
-        copy.compute(Expiry.KEY, (_, _) -> entry.isEmpty() ? null : expiry);
+        copy.compute(Expiry.KEY, (_, _) -> entry.isEmpty() ? null : expiryValue);
         return copy;
     }
 
@@ -201,95 +201,95 @@ final class FieldKeeper {
 
         private final RuleState state;
         /** The kept fields of each series that the kanban affects, by entry name. */
-        private final Map<String, Map<String, @Nullable Object>> byName = new HashMap<>();
-        private final Map<String, Map<String, @Nullable Object>> readFrom = new HashMap<>();
+        private final Map<String, Map<String, @Nullable Object>> valuesByEntry = new HashMap<>();
+        private final Map<String, Map<String, @Nullable Object>> suppliersByEntry = new HashMap<>();
 
         Changes(RuleState state) {
             this.state = state;
         }
 
         /**
-         * Works like {@link #join}, but also tracks which machine supplies each field. If a full reading of that
+         * Works like {@link #merge}, but also tracks which machine supplies each field. If a full reading of that
          * machine lacks the field, the field becomes null, so that no outdated value remains.
          */
-        Map<String, @Nullable Object> read(
+        Map<String, @Nullable Object> mergeReading(
                 Map<String, Object> group, Map<String, @Nullable Object> metadata, String sender) {
-            if (initial.isEmpty() || !MachineId.isReading(metadata)) {
-                return join(group, metadata);
+            if (initialValues.isEmpty() || !MachineId.isReading(metadata)) {
+                return merge(group, metadata);
             }
-            Map<String, @Nullable Object> from = readFrom.computeIfAbsent(
-                    name(group),
-                    name -> new HashMap<>(Metadata.object(state.value(name).get(READ_FROM))));
-            String reader = sender + " " + MachineId.source(metadata, "") + " " + MachineId.of(metadata, "");
+            Map<String, @Nullable Object> suppliers = suppliersByEntry.computeIfAbsent(
+                    entryName(group),
+                    name -> new HashMap<>(Metadata.asObject(state.value(name).get(SUPPLIERS_KEY))));
+            String supplier = sender + " " + MachineId.sourceOf(metadata, "") + " " + MachineId.of(metadata, "");
             // Trust a reading to be full only if its sender reports at a known interval. That excludes user programs,
             // which may add a field to only some readings.
-            boolean full = PartialReadings.isFull(metadata) && sources.maxGaps().containsKey(sender);
+            boolean isFull = PartialReadings.isFull(metadata) && sources.maxGaps().containsKey(sender);
             // Include the changes that were too small for the connector to report as ordinary fields.
-            Map<String, @Nullable Object> exact = PartialReadings.withMinor(metadata);
+            Map<String, @Nullable Object> allValues = PartialReadings.withMinorChanges(metadata);
             Map<String, @Nullable Object> copy = new LinkedHashMap<>(metadata);
-            for (String field : initial.keySet()) {
-                if (Metadata.has(exact, field)) {
-                    from.put(field, reader);
-                    String tag = exact.containsKey(field) ? field : PartialReadings.tag(field);
-                    copy.put(tag, exact.get(tag));
-                } else if (full && from.remove(field, reader)) {
+            for (String field : initialValues.keySet()) {
+                if (Metadata.has(allValues, field)) {
+                    suppliers.put(field, supplier);
+                    String tag = allValues.containsKey(field) ? field : PartialReadings.rootField(field);
+                    copy.put(tag, allValues.get(tag));
+                } else if (isFull && suppliers.remove(field, supplier)) {
                     Metadata.put(copy, field, null);
                 }
             }
-            return join(group, copy);
+            return merge(group, copy);
         }
 
         /** Stores the kept fields that the metadata contains, and returns the metadata with the missing ones added. */
-        Map<String, @Nullable Object> join(Map<String, Object> group, Map<String, @Nullable Object> metadata) {
-            Map<String, @Nullable Object> kept = byName.computeIfAbsent(name(group), name -> fields(state.value(name)));
-            Map<String, @Nullable Object> joined = initial.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
-            for (String field : initial.keySet()) {
+        Map<String, @Nullable Object> merge(Map<String, Object> group, Map<String, @Nullable Object> metadata) {
+            Map<String, @Nullable Object> kept = valuesByEntry.computeIfAbsent(entryName(group), name -> currentValues(state.value(name)));
+            Map<String, @Nullable Object> merged = initialValues.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
+            for (String field : initialValues.keySet()) {
                 if (Metadata.has(metadata, field)) {
                     kept.put(field, Metadata.get(metadata, field));
                 } else {
-                    Metadata.put(joined, field, kept.get(field));
+                    Metadata.put(merged, field, kept.get(field));
                 }
             }
-            return joined;
+            return merged;
         }
 
         /**
-         * Reports the fields that the input set or changed to the {@link OriginWatch}, which warns if the values of two
+         * Reports the fields that the input set or changed to the {@link MixingDetector}, which warns if the values of two
          * machines get mixed. This applies only to a rule without {@code by}. A field that an expression has reset to
          * its initial value is not reported.
          */
         void recordOrigin(RuleInput input) {
-            if (!initial.isEmpty() && byName.get(series.prefix()) instanceof Map<String, @Nullable Object> kept) {
-                Map<String, @Nullable Object> before = fields(state.value(series.prefix()));
-                List<String> changed = initial.keySet().stream()
+            if (!initialValues.isEmpty() && valuesByEntry.get(series.entryPrefix()) instanceof Map<String, @Nullable Object> kept) {
+                Map<String, @Nullable Object> before = currentValues(state.value(series.entryPrefix()));
+                List<String> changedFields = initialValues.keySet().stream()
                         .filter(field -> Metadata.has(input.metadata(), field)
                                 || !(Objects.equals(kept.get(field), before.get(field))
-                                        || Objects.equals(kept.get(field), initial.get(field))))
+                                        || Objects.equals(kept.get(field), initialValues.get(field))))
                         .toList();
-                origins.record("", changed, input);
+                mixingDetector.record("", changedFields, input);
             }
         }
 
         // Returns the outputs together with the entries that changed. An entry is removed if all its fields have their
         // initial values.
-        Step step(List<Output> outputs, long time, long now) {
+        Step toStep(List<RuleOutput> outputs, long time, long now) {
             Map<String, StateEntry> written = new HashMap<>();
             Set<String> removed = new HashSet<>();
-            byName.forEach((name, kept) -> {
+            valuesByEntry.forEach((name, kept) -> {
                 Map<String, @Nullable Object> before = state.value(name);
-                Map<String, @Nullable Object> changed = kept.equals(fields(before))
+                Map<String, @Nullable Object> updated = kept.equals(currentValues(before))
                         ? before
-                        : retain(
-                                Map.of(FIELDS, kept, CHANGED, time),
-                                (field, value) -> !Objects.equals(value, initial.get(field)));
-                Map<String, @Nullable Object> entry = withExpiry(changed, expiry.renewed(now));
+                        : retainFields(
+                                Map.of(FIELDS_KEY, kept, CHANGED_AT_KEY, time),
+                                (field, value) -> !Objects.equals(value, initialValues.get(field)));
+                Map<String, @Nullable Object> entry = withExpiry(updated, expiry.renewedValue(now));
                 // Keep the field suppliers only in an entry that has fields. They stay as stored unless a reading
                 // updated them.
                 entry.compute(
-                        READ_FROM,
-                        (_, _) -> changed.isEmpty()
+                        SUPPLIERS_KEY,
+                        (_, _) -> updated.isEmpty()
                                 ? null
-                                : readFrom.containsKey(name) ? readFrom.get(name) : before.get(READ_FROM));
+                                : suppliersByEntry.containsKey(name) ? suppliersByEntry.get(name) : before.get(SUPPLIERS_KEY));
                 if (entry.equals(before)) {
                     return;
                 }

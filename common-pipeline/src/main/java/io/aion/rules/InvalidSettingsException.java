@@ -12,17 +12,17 @@ public final class InvalidSettingsException extends RuntimeException {
      * @param offset the character position within the value, from 0
      * @param hint what to do about it; may be empty
      */
-    public record Setting(List<String> path, int offset, String message, String hint) {}
+    public record Problem(List<String> path, int offset, String message, String hint) {}
 
-    private final transient List<Setting> faults;
+    private final transient List<Problem> problems;
 
-    InvalidSettingsException(List<Setting> faults) {
-        super(faults.getFirst().message());
-        this.faults = List.copyOf(faults);
+    InvalidSettingsException(List<Problem> problems) {
+        super(problems.getFirst().message());
+        this.problems = List.copyOf(problems);
     }
 
     /** Returns the problems, of which there is at least one. */
-    public List<Setting> faults() {
-        return faults;
+    public List<Problem> problems() {
+        return problems;
     }
 }

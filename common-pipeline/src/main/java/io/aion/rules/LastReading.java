@@ -10,23 +10,23 @@ import org.jspecify.annotations.Nullable;
  * a tag, a named value of the machine. This record is stored after every reading, so the status of each limit is
  * encoded as a single character, called a mark.
  *
- * @param heard when the reading arrived on the device's wall clock, in epoch milliseconds
- * @param maxGap the milliseconds without a reading after which the machine counts as silent
- * @param offline the connector's error while the machine is unreachable; otherwise empty
- * @param rows the hash of the machine's limits. If the limits file changes it, the marks are outdated
+ * @param receivedAt when the reading arrived on the device's wall clock, in epoch milliseconds
+ * @param maxGapMillis the milliseconds without a reading after which the machine counts as silent
+ * @param offlineReason the connector's error while the machine is unreachable; otherwise empty
+ * @param limitsHash the hash of the machine's limits. If the limits file changes it, the marks are outdated
  * @param marks the mark of each limit, such as {@link #CHECKED}
- * @param held the last value of each tag that is used by a limit with a condition or a tag-supplied bound
- * @param times when each tag last arrived, for senders whose tags arrive separately; see {@link TagMemory}
+ * @param lastValues the last value of each tag that is used by a limit with a condition or a tag-supplied bound
+ * @param arrivalTimes when each tag last arrived, for senders whose tags arrive separately; see {@link TagMemory}
  */
 public record LastReading(
         String machine,
-        long heard,
-        long maxGap,
-        String offline,
-        int rows,
+        long receivedAt,
+        long maxGapMillis,
+        String offlineReason,
+        int limitsHash,
         String marks,
-        Map<String, @Nullable Object> held,
-        Map<String, @Nullable Object> times) {
+        Map<String, @Nullable Object> lastValues,
+        Map<String, @Nullable Object> arrivalTimes) {
 
     /** The key of this record in the rule's state entry for the machine and sender. */
     static final String KEY = "last";
@@ -45,7 +45,7 @@ public record LastReading(
     /** The machine's readings lack the tag. */
     static final char MISSING = '5';
     /** The tag is a boolean, and the limit has a bound that neither false nor true can violate. */
-    static final char CANNOT_RING = 'a';
+    static final char UNREACHABLE = 'a';
     /** Another tag, which supplies the condition or a bound, is bad or missing. */
     static final char DEPENDENT = 'b';
     /** The tag has stopped arriving, although the machine still sends others. */
@@ -55,17 +55,17 @@ public record LastReading(
 
     /**
      * The precedence of marks. If senders disagree, the mark that is listed first applies. {@link #SUPPRESSED} is not
-     * listed, because {@link #markAt} replaces it before marks are compared.
+     * listed, because {@link #currentMark} replaces it before marks are compared.
      */
-    private static final String ORDER =
-            "" + CHECKED + CANNOT_RING + INVALID + NULL + DEPENDENT + STALE + WAITING + SILENT + MISSING;
+    private static final String PRECEDENCE =
+            "" + CHECKED + UNREACHABLE + INVALID + NULL + DEPENDENT + STALE + WAITING + SILENT + MISSING;
 
-    static char better(char one, char other) {
-        return ORDER.indexOf(one) < ORDER.indexOf(other) ? one : other;
+    static char betterMark(char first, char second) {
+        return PRECEDENCE.indexOf(first) < PRECEDENCE.indexOf(second) ? first : second;
     }
 
     static LastReading of(String machine, Map<String, @Nullable Object> entry) {
-        Map<String, @Nullable Object> stored = Metadata.object(entry.get(KEY));
+        Map<String, @Nullable Object> stored = Metadata.asObject(entry.get(KEY));
         return new LastReading(
                 machine,
                 Metadata.getLong(stored, "heard", 0),
@@ -73,53 +73,53 @@ public record LastReading(
                 Objects.toString(stored.get("offline"), ""),
                 (int) Metadata.getLong(stored, "rows", 0),
                 Objects.toString(stored.get("marks"), ""),
-                Metadata.object(stored.get("held")),
-                Metadata.object(stored.get("times")));
+                Metadata.asObject(stored.get("held")),
+                Metadata.asObject(stored.get("times")));
     }
 
-    Map<String, Object> value() {
+    Map<String, Object> toStoredValue() {
         return Map.of(
                 "heard",
-                heard,
+                receivedAt,
                 "maxGap",
-                maxGap,
+                maxGapMillis,
                 "offline",
-                offline,
+                offlineReason,
                 "rows",
-                (long) rows,
+                (long) limitsHash,
                 "marks",
                 marks,
                 "held",
-                held,
+                lastValues,
                 "times",
-                times);
+                arrivalTimes);
     }
 
     /** Returns the marks for the current limits. If the limits have changed, all are {@link #WAITING}. */
-    char[] marksFor(Limits.Rows current) {
+    char[] marksFor(LimitTable.Rows current) {
         int size = current.limits().size();
-        boolean same = marks.length() == size && rows == current.hash();
-        return (same ? marks : String.valueOf(WAITING).repeat(size)).toCharArray();
+        boolean limitsUnchanged = marks.length() == size && limitsHash == current.hash();
+        return (limitsUnchanged ? marks : String.valueOf(WAITING).repeat(size)).toCharArray();
     }
 
     /**
      * Returns the current mark of a limit. It differs from the stored mark if the machine or a tag has stopped sending.
      * A suppressed limit counts as checked while the tag in its condition keeps arriving.
      */
-    char markAt(long now, char mark, Limit row) {
+    char currentMark(long now, char storedMark, Limit limit) {
         if (isSilent(now)) {
             // A tag that this sender has not supplied counts as missing rather than silent.
-            return mark == WAITING || mark == MISSING ? MISSING : SILENT;
+            return storedMark == WAITING || storedMark == MISSING ? MISSING : SILENT;
         }
-        if (mark != CHECKED && mark != SUPPRESSED) {
-            return mark;
+        if (storedMark != CHECKED && storedMark != SUPPRESSED) {
+            return storedMark;
         }
-        Predicate<@Nullable TagPath> stale =
-                path -> path != null && Math.abs(now - Metadata.getLong(times, path.tag(), now)) > maxGap;
-        if (mark == SUPPRESSED || times.isEmpty()) {
-            return stale.test(row.terms().condition()) ? DEPENDENT : CHECKED;
+        Predicate<@Nullable TagPath> isStale =
+                path -> path != null && Math.abs(now - Metadata.getLong(arrivalTimes, path.tag(), now)) > maxGapMillis;
+        if (storedMark == SUPPRESSED || arrivalTimes.isEmpty()) {
+            return isStale.test(limit.terms().condition()) ? DEPENDENT : CHECKED;
         }
-        return stale.test(row.path()) ? STALE : row.terms().tags().anyMatch(stale) ? DEPENDENT : CHECKED;
+        return isStale.test(limit.path()) ? STALE : limit.terms().referencedTags().anyMatch(isStale) ? DEPENDENT : CHECKED;
     }
 
     /**
@@ -127,6 +127,6 @@ public record LastReading(
      * future also counts as overdue, since the device's clock may have been set back.
      */
     boolean isSilent(long now) {
-        return !offline.isEmpty() || Math.abs(now - heard) > maxGap;
+        return !offlineReason.isEmpty() || Math.abs(now - receivedAt) > maxGapMillis;
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param delay how long the limit must be violated before the alarm is raised
  * @param priority empty to use the rule's priority. The same applies to {@code text}
  * @param level distinguishes the alarms of one tag: empty for the first, {@code trip} for the outer bounds (low-low and
- *     high-high), or the {@link #trigger} of a further row
+ *     high-high), or the {@link #triggerText} of a further row
  * @param terms the kind of comparison, and the dependencies on other tags
  */
 public record Limit(
@@ -49,10 +49,10 @@ public record Limit(
     /** Represents a null or bad-quality value. The reason is empty if the reading gives none. */
     record Unknown(String reason) {}
 
-    static final Unknown NULL = new Unknown("");
+    static final Unknown NULL_VALUE = new Unknown("");
 
     /** The characters that are replaced in field names, as by {@code field_name} in readymade/values.py. */
-    private static final Pattern NOT_IN_FIELD = Pattern.compile("[.{}?]");
+    private static final Pattern ILLEGAL_FIELD_CHARACTER = Pattern.compile("[.{}?]");
 
     /** Creates a limit. The hysteresis is applied in decimal arithmetic, so that 0.3 minus 0.1 is exactly 0.2. */
     public static Limit of(
@@ -60,7 +60,7 @@ public record Limit(
             @Nullable BigDecimal low,
             @Nullable BigDecimal high,
             BigDecimal hysteresis,
-            long delay,
+            long delayMillis,
             String priority,
             String text) {
         return new Limit(
@@ -71,7 +71,7 @@ public record Limit(
                 high == null
                         ? Double.POSITIVE_INFINITY
                         : high.subtract(hysteresis).doubleValue(),
-                delay,
+                delayMillis,
                 priority,
                 text,
                 "",
@@ -79,18 +79,18 @@ public record Limit(
     }
 
     /** Returns a copy with the given level and terms. A bound that another tag supplies becomes NaN. */
-    public Limit with(String otherLevel, LimitTerms other) {
+    public Limit withLevelAndTerms(String newLevel, LimitTerms newTerms) {
         return new Limit(
                 path,
-                other.lowTag() == null ? low : Double.NaN,
+                newTerms.lowTag() == null ? low : Double.NaN,
                 lowOver,
-                other.highTag() == null ? high : Double.NaN,
+                newTerms.highTag() == null ? high : Double.NaN,
                 highOver,
                 delay,
                 priority,
                 text,
-                otherLevel,
-                other);
+                newLevel,
+                newTerms);
     }
 
     /** Returns the tag as written in the limits file. */
@@ -113,27 +113,27 @@ public record Limit(
     }
 
     /** Returns a short text for what raises the alarm, such as {@code high 90 while run} or {@code = 5}. */
-    public String trigger() {
-        String sign = terms.comparison() == Comparison.EQUAL ? "=" : terms.isDiscrete() ? "!=" : HIGH;
-        return (bound(LOW, low, terms.lowTag()) + " " + bound(sign, high, terms.highTag())).strip()
+    public String triggerText() {
+        String highLabel = terms.comparison() == Comparison.EQUAL ? "=" : terms.isDiscrete() ? "!=" : HIGH;
+        return (boundText(LOW, low, terms.lowTag()) + " " + boundText(highLabel, high, terms.highTag())).strip()
                 + terms.conditionText();
     }
 
-    private static String bound(String side, double fixed, @Nullable TagPath tag) {
-        return Double.isInfinite(fixed) ? "" : side + " " + (tag == null ? Metadata.text(fixed) : tag.tag());
+    private static String boundText(String label, double fixedBound, @Nullable TagPath tag) {
+        return Double.isInfinite(fixedBound) ? "" : label + " " + (tag == null ? Metadata.toText(fixedBound) : tag.tag());
     }
 
     /** Returns the sides, {@code low} and {@code high}, that no value from {@code min} to {@code max} can violate. */
-    public List<String> unreachable(Object min, Object max) {
+    public List<String> unreachableSides(Object min, Object max) {
         if (terms.isDiscrete()) {
-            return terms.comparison() == Comparison.EQUAL && (high < number(min) || high > number(max))
+            return terms.comparison() == Comparison.EQUAL && (high < toDouble(min) || high > toDouble(max))
                     ? List.of(HIGH)
                     : List.of();
         }
         // A side is fine if it has no fixed bound, or if the most extreme value violates it. Return the other sides.
-        boolean lowOk = !Double.isFinite(low) || side(min, OK).equals(LOW);
-        boolean highOk = !Double.isFinite(high) || side(max, OK).equals(HIGH);
-        return lowOk ? highOk ? List.of() : List.of(HIGH) : highOk ? List.of(LOW) : List.of(LOW, HIGH);
+        boolean isLowFine = !Double.isFinite(low) || sideOf(min, OK).equals(LOW);
+        boolean isHighFine = !Double.isFinite(high) || sideOf(max, OK).equals(HIGH);
+        return isLowFine ? isHighFine ? List.of() : List.of(HIGH) : isHighFine ? List.of(LOW) : List.of(LOW, HIGH);
     }
 
     /** Returns a copy with the given bounds, for a limit that takes them from other tags. */
@@ -141,9 +141,9 @@ public record Limit(
         return new Limit(
                 path,
                 newLow,
-                plus(newLow, terms.hysteresis()),
+                addExactly(newLow, terms.hysteresis()),
                 newHigh,
-                plus(newHigh, terms.hysteresis().negate()),
+                addExactly(newHigh, terms.hysteresis().negate()),
                 delay,
                 priority,
                 text,
@@ -151,7 +151,7 @@ public record Limit(
                 terms);
     }
 
-    private static double plus(double bound, BigDecimal margin) {
+    private static double addExactly(double bound, BigDecimal margin) {
         return Double.isFinite(bound) ? BigDecimal.valueOf(bound).add(margin).doubleValue() : bound;
     }
 
@@ -171,27 +171,27 @@ public record Limit(
 
     /** Returns the limit with the higher priority, or this one if they are equal. */
     Limit moreUrgent(Limit other) {
-        List<String> order = List.of("high", "", "normal", "low");
-        return order.indexOf(other.priority) < order.indexOf(priority) ? other : this;
+        List<String> mostUrgentFirst = List.of("high", "", "normal", "low");
+        return mostUrgentFirst.indexOf(other.priority) < mostUrgentFirst.indexOf(priority) ? other : this;
     }
 
     /** Returns whether the tag that supplies the bound on this side has no valid value. */
-    boolean lacksBound(String side) {
+    boolean isBoundUnknown(String side) {
         return Double.isNaN(side.equals(LOW) ? low : side.equals(HIGH) ? high : 0);
     }
 
     /** Returns the field name that connectors use for a tag. */
     public static String fieldOf(String tag) {
-        return NOT_IN_FIELD.matcher(tag.replace("\"", "")).replaceAll("_");
+        return ILLEGAL_FIELD_CHARACTER.matcher(tag.replace("\"", "")).replaceAll("_");
     }
 
     /** Returns the fields that distinguish this alarm from others of its machine, in display order. */
-    Map<String, Object> names() {
-        Map<String, Object> names = new LinkedHashMap<>(Map.of("tag", tag()));
+    Map<String, Object> identifyingFields() {
+        Map<String, Object> fields = new LinkedHashMap<>(Map.of("tag", tag()));
         if (!level.isEmpty()) {
-            names.put("level", level);
+            fields.put("level", level);
         }
-        return names;
+        return fields;
     }
 
     /**
@@ -209,21 +209,21 @@ public record Limit(
         Object fault = path.faultIn(faults);
         if (value instanceof Unknown) {
             // An upstream rule may have renamed the tag, so fall back to the reason of any fault.
-            Object any = faults.getOrDefault(
-                    PartialReadings.tag(tag()), faults.values().iterator().next());
-            return new Unknown(String.valueOf(fault == null ? any : fault));
+            Object fallbackFault = faults.getOrDefault(
+                    PartialReadings.rootField(tag()), faults.values().iterator().next());
+            return new Unknown(String.valueOf(fault == null ? fallbackFault : fault));
         }
-        return fault != null && side(value, OK).equals(OK) ? new Unknown(fault.toString()) : value;
+        return fault != null && sideOf(value, OK).equals(OK) ? new Unknown(fault.toString()) : value;
     }
 
     /**
      * Checks a value against the bounds, and returns its side.
      *
-     * @param raised the side on which the alarm is currently raised, or {@link #OK}. The hysteresis applies only to
+     * @param raisedSide the side on which the alarm is currently raised, or {@link #OK}. The hysteresis applies only to
      *     that side
      */
-    String side(@Nullable Object value, String raised) {
-        double number = number(value);
+    String sideOf(@Nullable Object value, String raisedSide) {
+        double number = toDouble(value);
         if (Double.isNaN(number)) {
             return isOff() ? OK : INVALID;
         }
@@ -233,33 +233,33 @@ public record Limit(
         }
         // Alarm lists write High = 1 for a boolean that raises its alarm when true, so a boolean's bound is inclusive.
         // If a row has both Low = 0 and High = 1, it merely states the boolean's range, and the bounds stay exclusive.
-        boolean inclusive = terms.comparison() == Comparison.AT_OR_BEYOND
-                || (value instanceof Boolean on && Double.isInfinite(on ? low : high));
-        if (number > (raised.equals(HIGH) ? highOver : high) || (inclusive && number == high)) {
+        boolean isInclusive = terms.comparison() == Comparison.AT_OR_BEYOND
+                || (value instanceof Boolean isTrue && Double.isInfinite(isTrue ? low : high));
+        if (number > (raisedSide.equals(HIGH) ? highOver : high) || (isInclusive && number == high)) {
             return HIGH;
         }
-        return number < (raised.equals(LOW) ? lowOver : low) || (inclusive && number == low) ? LOW : OK;
+        return number < (raisedSide.equals(LOW) ? lowOver : low) || (isInclusive && number == low) ? LOW : OK;
     }
 
     /**
      * Returns the end of an alarm's default text, such as {@code " is above 80"}. The caller puts the tag before it.
      */
-    String describe(@Nullable Object value, String side) {
+    String describeViolation(@Nullable Object value, String side) {
         if (value == null || side.equals(INVALID) || side.equals(OK)) {
             return value instanceof Unknown(String reason)
                     ? " has no valid value: " + AlarmSettings.truncate(reason)
                     : " is not a number";
         }
         double bound = side.equals(LOW) ? low : high;
-        return terms.isDiscrete() || number(value) == bound
-                ? " is " + Metadata.text(value)
-                : (side.equals(LOW) ? " is below " : " is above ") + Metadata.text(bound);
+        return terms.isDiscrete() || toDouble(value) == bound
+                ? " is " + Metadata.toText(value)
+                : (side.equals(LOW) ? " is below " : " is above ") + Metadata.toText(bound);
     }
 
     /** Converts a number, or a boolean as 1 or 0. Returns NaN for any other value. */
-    static double number(@Nullable Object value) {
-        return value instanceof Number given
-                ? given.doubleValue()
-                : value instanceof Boolean on ? (on ? 1 : 0) : Double.NaN;
+    static double toDouble(@Nullable Object value) {
+        return value instanceof Number number
+                ? number.doubleValue()
+                : value instanceof Boolean isTrue ? (isTrue ? 1 : 0) : Double.NaN;
     }
 }

@@ -44,122 +44,122 @@ final class LimitReading {
      * The limit of the summary alarm, which stands for all violations that no longer fit into the state. The reading is
      * not rejected in that case, because it may also clear other alarms.
      */
-    static final Limit OVERFLOW = Limit.of(
+    static final Limit OVERFLOW_LIMIT = Limit.of(
             "(further tags)",
             null,
             BigDecimal.ZERO,
             BigDecimal.ZERO,
             0,
             "high",
-            "Further tags are beyond their limits, but one rule holds only " + LimitRule.MAX_TAGS
+            "Further tags are beyond their limits, but one rule holds only " + LimitRule.MAX_ACTIVE_ALARMS
                     + " alarms; divide its file among several rules");
 
     /**
      * How often a raised alarm stores the time of its latest value. That time keeps an older value from another sender
      * from clearing the alarm.
      */
-    private static final long TIME_SAVE_MILLIS = 10_000;
+    private static final long TIME_SAVE_INTERVAL_MILLIS = 10_000;
 
     /**
-     * The tags that came from an MQTT topic, a camera or a window. {@link OriginWatch} checks them, because the machine
+     * The tags that came from an MQTT topic, a camera or a window. {@link MixingDetector} checks them, because the machine
      * name may not distinguish their origins.
      */
-    final List<String> watchedTags = new ArrayList<>();
+    final List<String> tagsToCheckForMixing = new ArrayList<>();
 
     private final LimitRule rule;
     private final RuleState state;
     private final RuleInput input;
     private final Map<String, @Nullable Object> machineInfo;
     /** The field that identifies the machine, with its value; empty for an unnamed machine. */
-    private final Map<String, Object> machine;
+    private final Map<String, Object> machineGroup;
     private final long now;
     /** The end of the names of all state entries of this machine. */
-    private final String suffix;
+    private final String entrySuffix;
     /** The name of the state entry that holds the machine's time and its {@link LastReading}. */
-    private final String clock;
+    private final String clockEntryName;
 
-    private final MachineTime time;
+    private final MachineTime machineTime;
     private final Step result = Step.mutable();
     /** The entry name suffixes that this machine had under its former names. */
     private final List<String> formerSuffixes;
 
     private int freeEntries;
     /** The number of violations in this reading that did not fit into the state. */
-    private long overflow;
+    private long overflowCount;
 
     LimitReading(
             LimitRule rule,
             RuleState state,
             RuleInput input,
-            Map<String, Object> machine,
+            Map<String, Object> machineGroup,
             List<String> formerSuffixes,
             long now) {
         this.rule = rule;
         this.state = state;
         this.input = input;
-        this.machine = machine;
+        this.machineGroup = machineGroup;
         this.formerSuffixes = formerSuffixes;
         this.now = now;
-        machineInfo = MachineId.info(input.metadata());
-        suffix = "\n" + rule.series.name(machine);
-        freeEntries = LimitRule.MAX_TAGS - state.pinnedEntries();
-        clock = LimitRule.clock(input) + suffix;
-        time = new AlarmReading(rule.settings, state, clock, input).machineTime();
+        machineInfo = MachineId.machineInfo(input.metadata());
+        entrySuffix = "\n" + rule.series.entryName(machineGroup);
+        freeEntries = LimitRule.MAX_ACTIVE_ALARMS - state.unevictableCount();
+        clockEntryName = LimitRule.clockEntryPrefix(input) + entrySuffix;
+        machineTime = new AlarmReading(rule.settings, state, clockEntryName, input).advanceMachineClock();
     }
 
     /**
      * Checks the reading against each of the machine's limits. Updates their alarms, and stores one mark per limit that
      * says whether it could be checked.
      */
-    Step step() {
-        if (state.value(clock).isEmpty()) {
+    Step checkLimits() {
+        if (state.value(clockEntryName).isEmpty()) {
             // This is the first reading under the machine's current name.
-            formerSuffixes.forEach(this::retire);
+            formerSuffixes.forEach(this::retireFormerName);
         }
-        Limits.Rows rows = rule.limits.rowsOf(rule.name(machine));
-        LastReading before = LastReading.of("", state.value(clock));
-        char[] marks = before.marksFor(rows);
-        String offline = Objects.toString(machineInfo.get("offline"), "");
+        LimitTable.Rows rows = rule.limits.rowsOf(rule.machineName(machineGroup));
+        LastReading previous = LastReading.of("", state.value(clockEntryName));
+        char[] marks = previous.marksFor(rows);
+        String offlineReason = Objects.toString(machineInfo.get("offline"), "");
         // A null points to a broken tag only in a live reading of a reachable machine.
-        boolean nullCounts = offline.isEmpty() && !Boolean.TRUE.equals(machineInfo.get("history"));
-        boolean partial = Boolean.TRUE.equals(machineInfo.get("partial"));
-        boolean full = PartialReadings.isFull(input.metadata());
+        boolean isLive = offlineReason.isEmpty() && !Boolean.TRUE.equals(machineInfo.get("history"));
+        boolean isPartial = Boolean.TRUE.equals(machineInfo.get("partial"));
+        boolean isFull = PartialReadings.isFull(input.metadata());
         // Include the minor changes, those within the connector's deadband, because they may cross a limit.
-        Map<String, @Nullable Object> values = PartialReadings.withMinor(input.metadata());
-        Map<String, @Nullable Object> faults = nullCounts ? Metadata.object(machineInfo.get("faults")) : Map.of();
-        boolean watched = Stream.of("mqtt", "camera", "window").anyMatch(values::containsKey);
-        Predicate<String> hasEntry = keysWithEntries(marks.length);
-        TagMemory memory = new TagMemory(before, values, faults, input.arrived(), rule.settings.delay);
+        Map<String, @Nullable Object> values = PartialReadings.withMinorChanges(input.metadata());
+        Map<String, @Nullable Object> faults = isLive ? Metadata.asObject(machineInfo.get("faults")) : Map.of();
+        boolean mayMixOrigins = Stream.of("mqtt", "camera", "window").anyMatch(values::containsKey);
+        Predicate<String> mayHaveEntry = entryExistenceTest(marks.length);
+        TagMemory memory = new TagMemory(previous, values, faults, input.arrivedAt(), rule.settings.delayMillis);
         // Many limits may test the bits or fault codes of one integer (a PLC word). If that word is invalid, only the
         // most urgent of these limits raises an alarm. The map's key is the word with its invalid value.
-        Map<Map.Entry<TagPath, Object>, Limit> brokenWords = new LinkedHashMap<>();
+        Map<Map.Entry<TagPath, Object>, Limit> invalidWords = new LinkedHashMap<>();
         for (int i = 0; i < marks.length; i++) {
             Limit row = rows.limits().get(i);
             // A row may take its condition or a bound from other tags. resolve() fills in their values.
-            boolean depends = row.terms().hasTags();
-            Limit limit = depends ? memory.resolve(row) : row;
+            boolean dependsOnTags = row.terms().dependsOnTags();
+            Limit limit = dependsOnTags ? memory.resolve(row) : row;
             Object value = limit.valueIn(values, faults);
-            if (watched && value != null) {
-                watchedTags.add(limit.tag());
+            if (mayMixOrigins && value != null) {
+                tagsToCheckForMixing.add(limit.tag());
             }
-            boolean stale = memory.recordArrival(row.path(), value != null);
+            boolean isStale = memory.recordArrival(row.path(), value != null);
             // The limit's condition or bound may change in a reading that lacks the tag, so use the tag's last value.
             // The memory is called even if the value is present, because the call also stores that value.
-            if (depends && memory.latest(row.path()) instanceof Object held && value == null) {
-                value = held;
+            if (dependsOnTags && memory.updateValue(row.path()) instanceof Object lastValue && value == null) {
+                value = lastValue;
             }
             if (limit.isOff()) {
-                marks[i] = value == null && full ? LastReading.MISSING : LastReading.SUPPRESSED;
-                value = Objects.requireNonNullElse(value, Limit.NULL);
+                marks[i] = value == null && isFull ? LastReading.MISSING : LastReading.SUPPRESSED;
+                value = Objects.requireNonNullElse(value, Limit.NULL_VALUE);
             } else if (value instanceof Limit.Unknown(String reason) && reason.isEmpty()) {
                 // An Unknown without a reason is a plain null, which neither raises nor clears an alarm.
-                marks[i] = nullCounts ? LastReading.NULL : marks[i];
+                marks[i] = isLive ? LastReading.NULL : marks[i];
                 value = null;
             } else if (value != null) {
-                marks[i] = mark(limit, value);
-            } else if (full || marks[i] == LastReading.SUPPRESSED || (!partial && marks[i] == LastReading.WAITING)) {
+                marks[i] = markOf(limit, value);
+            } else if (isFull || marks[i] == LastReading.SUPPRESSED || (!isPartial && marks[i] == LastReading.WAITING)) {
                 // The reading lacks the tag, and the tag is not known to be merely unchanged.
-                marks[i] = stale ? LastReading.STALE : LastReading.MISSING;
+                marks[i] = isStale ? LastReading.STALE : LastReading.MISSING;
             }
             // Even without a value, a running delay may end with this reading.
             boolean mayChange = value != null
@@ -167,34 +167,34 @@ final class LimitReading {
                     || limit.terms().clearDelay() > 0
                     || marks[i] == LastReading.INVALID;
             if (marks[i] == LastReading.INVALID && value != null && limit.isBitOrCode() && canRaiseFault(limit)) {
-                TagPath source =
+                TagPath invalidTag =
                         row.path().word() instanceof TagPath word && word.valueIn(values) != null ? word : row.path();
-                brokenWords.merge(Map.entry(source, value), limit, Limit::moreUrgent);
+                invalidWords.merge(Map.entry(invalidTag, value), limit, Limit::moreUrgent);
             } else if (mayChange
-                    && (hasEntry.test(limit.key())
-                            || (value != null && !limit.side(value, Limit.OK).equals(Limit.OK)))) {
-                evaluate(limit, value, marks[i] == LastReading.CHECKED && offline.isEmpty() && !stale);
+                    && (mayHaveEntry.test(limit.key())
+                            || (value != null && !limit.sideOf(value, Limit.OK).equals(Limit.OK)))) {
+                updateAlarm(limit, value, marks[i] == LastReading.CHECKED && offlineReason.isEmpty() && !isStale);
             }
         }
-        brokenWords.forEach((fault, limit) -> evaluate(limit, fault.getValue(), false));
+        invalidWords.forEach((wordAndValue, limit) -> updateAlarm(limit, wordAndValue.getValue(), false));
         // The summary alarm clears only after a full reading, and only if the state has free entries again.
-        if (overflow > 0 || (freeEntries > 0 && !partial && offline.isEmpty())) {
-            evaluate(OVERFLOW, overflow, true);
+        if (overflowCount > 0 || (freeEntries > 0 && !isPartial && offlineReason.isEmpty())) {
+            updateAlarm(OVERFLOW_LIMIT, overflowCount, true);
         }
-        LastReading last = new LastReading(
+        LastReading current = new LastReading(
                 "",
-                input.arrived(),
-                rule.maxGap(input),
-                offline,
+                input.arrivedAt(),
+                rule.maxGapMillis(input),
+                offlineReason,
                 rows.hash(),
                 new String(marks),
                 memory.lastValues,
                 memory.arrivalTimes);
         result.written()
                 .put(
-                        clock,
+                        clockEntryName,
                         new StateEntry(
-                                Metadata.with(time.clock().value(), LastReading.KEY, last.value()),
+                                Metadata.with(machineTime.clockEntry().value(), LastReading.KEY, current.toStoredValue()),
                                 StateEntry.NEVER,
                                 true));
         return state.withEvictions(result);
@@ -204,13 +204,13 @@ final class LimitReading {
      * Returns a test for whether a limit, given by its key, may have a state entry. With few alarms, this test is
      * faster than building the entry name for each limit. With more entries than limits, it always passes.
      */
-    private Predicate<String> keysWithEntries(int rows) {
-        if (state.entries().size() > rows) {
+    private Predicate<String> entryExistenceTest(int limitCount) {
+        if (state.entries().size() > limitCount) {
             return _ -> true;
         }
         Set<String> keys = state.entries().keySet().stream()
-                .filter(name -> name.startsWith(LimitRule.PREFIX))
-                .map(name -> name.substring(LimitRule.PREFIX.length(), name.indexOf('\n')))
+                .filter(name -> name.startsWith(LimitRule.ALARM_PREFIX))
+                .map(name -> name.substring(LimitRule.ALARM_PREFIX.length(), name.indexOf('\n')))
                 .collect(Collectors.toSet());
         return keys::contains;
     }
@@ -220,117 +220,117 @@ final class LimitReading {
      * shelved (suppressed) because of a valid value.
      */
     private boolean canRaiseFault(Limit limit) {
-        return Stream.of("", AlarmStep.SHELF)
-                .map(prefix -> state.value(prefix + LimitRule.PREFIX + limit.key() + suffix))
-                .allMatch(entry -> entry.isEmpty() || AlarmEntry.side(entry).equals(Limit.INVALID));
+        return Stream.of("", AlarmTransition.SHELF_PREFIX)
+                .map(prefix -> state.value(prefix + LimitRule.ALARM_PREFIX + limit.key() + entrySuffix))
+                .allMatch(entry -> entry.isEmpty() || AlarmEntry.sideOf(entry).equals(Limit.INVALID));
     }
 
-    private static char mark(Limit limit, Object value) {
+    private static char markOf(Limit limit, Object value) {
         if (!(value instanceof Number || value instanceof Boolean)) {
             return LastReading.INVALID;
         }
         if (Double.isNaN(limit.low()) || Double.isNaN(limit.high())) {
             return LastReading.DEPENDENT;
         }
-        return value instanceof Boolean && !limit.unreachable(false, true).isEmpty()
-                ? LastReading.CANNOT_RING
+        return value instanceof Boolean && !limit.unreachableSides(false, true).isEmpty()
+                ? LastReading.UNREACHABLE
                 : LastReading.CHECKED;
     }
 
     /**
      * Updates the alarm of one limit.
      *
-     * @param received the tag's value, or null if this reading has none
-     * @param checked whether the tag's last value is still valid, in case this reading omits the tag
+     * @param receivedValue the tag's value, or null if this reading has none
+     * @param isLastValueValid whether the tag's last value is still valid, in case this reading omits the tag
      */
-    private void evaluate(Limit limit, @Nullable Object received, boolean checked) {
-        String name = LimitRule.PREFIX + limit.key() + suffix;
-        Map<String, @Nullable Object> entry = state.value(name);
-        String raised = AlarmEntry.is(entry, Phase.RAISED) ? AlarmEntry.side(entry) : Limit.OK;
+    private void updateAlarm(Limit limit, @Nullable Object receivedValue, boolean isLastValueValid) {
+        String entryName = LimitRule.ALARM_PREFIX + limit.key() + entrySuffix;
+        Map<String, @Nullable Object> entry = state.value(entryName);
+        String raisedSide = AlarmEntry.hasPhase(entry, Phase.RAISED) ? AlarmEntry.sideOf(entry) : Limit.OK;
         // A value can't end an alarm while the bound that it violated is unknown.
-        boolean undecided = !entry.isEmpty()
-                && limit.lacksBound(AlarmEntry.side(entry))
-                && limit.side(received, raised).equals(Limit.OK);
-        Object value = undecided ? null : received;
+        boolean isBoundUnknown = !entry.isEmpty()
+                && limit.isBoundUnknown(AlarmEntry.sideOf(entry))
+                && limit.sideOf(receivedValue, raisedSide).equals(Limit.OK);
+        Object value = isBoundUnknown ? null : receivedValue;
         // Without a valid value, cancel the clear delay by treating the tag as null.
-        if (value == null && !checked && entry.containsKey("clearing")) {
-            value = Limit.NULL;
+        if (value == null && !isLastValueValid && entry.containsKey("clearing")) {
+            value = Limit.NULL_VALUE;
         }
-        if (entry.isEmpty() && value != null && adopt(limit, value, name)) {
+        if (entry.isEmpty() && value != null && adoptFormerAlarm(limit, value, entryName)) {
             return;
         }
-        if (!changes(entry, limit, value, raised)
-                || (mayBeWrongRow(entry, limit) && limit.side(value, raised).equals(Limit.OK))) {
+        if (!affectsAlarm(entry, limit, value, raisedSide)
+                || (wasRaisedByMissingRow(entry, limit) && limit.sideOf(value, raisedSide).equals(Limit.OK))) {
             return;
         }
-        if (entry.isEmpty() && !limit.equals(OVERFLOW) && freeEntries-- <= 0) {
-            overflow++;
+        if (entry.isEmpty() && !limit.equals(OVERFLOW_LIMIT) && freeEntries-- <= 0) {
+            overflowCount++;
             return;
         }
-        RuleInput tagInput = input.with(rule.alarmKanban(input.metadata(), limit, value, raised, input.sender()));
-        boolean ownRow = rule.limits.hasOwnRow(rule.name(machine), limit.key());
-        result.add(
-                new AlarmReading(rule.settings, entry.isEmpty() ? withFormerShelf(limit, name) : state, name, tagInput)
-                        .byLimit(limit, ownRow, value, group(limit), time, now));
+        RuleInput tagInput = input.with(rule.buildAlarmKanban(input.metadata(), limit, value, raisedSide, input.sender()));
+        boolean isMachineSpecific = rule.limits.hasMachineSpecificRow(rule.machineName(machineGroup), limit.key());
+        result.merge(
+                new AlarmReading(rule.settings, entry.isEmpty() ? moveFormerShelf(limit, entryName) : state, entryName, tagInput)
+                        .evaluateLimit(limit, isMachineSpecific, value, groupOf(limit), machineTime, now));
     }
 
     /**
      * Returns whether the value affects the tag's alarm, so that its entry must be updated. An omitted tag counts as
      * unchanged, but its delay continues. Only a valid value can clear an alarm.
      */
-    private boolean changes(Map<String, @Nullable Object> entry, Limit limit, @Nullable Object value, String raised) {
-        if (AlarmEntry.is(entry, Phase.PENDING)) {
-            return time.time() >= Metadata.getLong(entry, "deadline")
-                    || (value != null && !limit.side(value, raised).equals(AlarmEntry.side(entry)))
+    private boolean affectsAlarm(Map<String, @Nullable Object> entry, Limit limit, @Nullable Object value, String raisedSide) {
+        if (AlarmEntry.hasPhase(entry, Phase.PENDING)) {
+            return machineTime.time() >= Metadata.getLong(entry, "deadline")
+                    || (value != null && !limit.sideOf(value, raisedSide).equals(AlarmEntry.sideOf(entry)))
                     || (value != null
                             && !value.equals(
-                                    Metadata.object(entry.get("metadata")).get(LimitRule.VALUE)));
+                                    Metadata.asObject(entry.get("metadata")).get(LimitRule.VALUE_FIELD)));
         }
-        String side = limit.side(value, raised);
+        String side = limit.sideOf(value, raisedSide);
         if (entry.containsKey("clearing")) {
-            return time.time() >= Metadata.getLong(entry, "deadline")
+            return machineTime.time() >= Metadata.getLong(entry, "deadline")
                     || limit.isOff()
                     || (value != null && !side.equals(Limit.OK));
         }
-        if (value == null || raised.equals(Limit.OK)) {
-            return value != null && !side.equals(raised);
+        if (value == null || raisedSide.equals(Limit.OK)) {
+            return value != null && !side.equals(raisedSide);
         }
         // The alarm is raised. Rewrite its entry to save the time periodically, or to cancel its expiry.
-        boolean due =
-                time.time() - TIME_SAVE_MILLIS >= Metadata.getLong(entry, "latest") || entry.containsKey(Expiry.KEY);
-        return side.equals(raised) ? due : !side.equals(Limit.INVALID);
+        boolean needsRewrite =
+                machineTime.time() - TIME_SAVE_INTERVAL_MILLIS >= Metadata.getLong(entry, "latest") || entry.containsKey(Expiry.KEY);
+        return side.equals(raisedSide) ? needsRewrite : !side.equals(Limit.INVALID);
     }
 
     /**
      * Returns whether the alarm was raised by a different row than the given limit, and that row may come back. A row
      * may be missing only because the limits file is invalid or partly saved.
      */
-    private boolean mayBeWrongRow(Map<String, @Nullable Object> entry, Limit limit) {
-        if (!AlarmEntry.is(entry, Phase.RAISED) || (rule.limits.complete() && !entry.containsKey(Expiry.KEY))) {
+    private boolean wasRaisedByMissingRow(Map<String, @Nullable Object> entry, Limit limit) {
+        if (!AlarmEntry.hasPhase(entry, Phase.RAISED) || (rule.limits.isComplete() && !entry.containsKey(Expiry.KEY))) {
             return false;
         }
-        if (limit.terms().hasTags()) {
-            return entry.containsKey("ownRow") && !rule.limits.hasOwnRow(rule.name(machine), limit.key());
+        if (limit.terms().dependsOnTags()) {
+            return entry.containsKey("ownRow") && !rule.limits.hasMachineSpecificRow(rule.machineName(machineGroup), limit.key());
         }
-        Map<String, @Nullable Object> raisedBy = Metadata.object(entry.get("metadata"));
-        return (raisedBy.get(Limit.LOW) instanceof Number low && low.doubleValue() != limit.low())
-                || (raisedBy.get(Limit.HIGH) instanceof Number high && high.doubleValue() != limit.high());
+        Map<String, @Nullable Object> alarmMetadata = Metadata.asObject(entry.get("metadata"));
+        return (alarmMetadata.get(Limit.LOW) instanceof Number low && low.doubleValue() != limit.low())
+                || (alarmMetadata.get(Limit.HIGH) instanceof Number high && high.doubleValue() != limit.high());
     }
 
     /**
      * Removes the entries under a former name of the machine. A raised alarm gets an expiry instead: several machines
-     * may have shared that name, and the right one can still {@link #adopt} the alarm.
+     * may have shared that name, and the right one can still {@link #adoptFormerAlarm} the alarm.
      */
-    private void retire(String former) {
+    private void retireFormerName(String formerSuffix) {
         state.entries().forEach((name, entry) -> {
-            if (name.endsWith(former) && name.equals(AlarmStep.seriesOf(name))) {
-                if (AlarmEntry.is(entry.value(), Phase.RAISED)) {
+            if (name.endsWith(formerSuffix) && name.equals(AlarmTransition.seriesNameOf(name))) {
+                if (AlarmEntry.hasPhase(entry.value(), Phase.RAISED)) {
                     AlarmEntry alarm = new AlarmEntry(entry.value());
                     // The alarm may belong to another machine that sends less often, so wait for at least the maximum
                     // gap.
-                    alarm.expiry = new Expiry(Math.max(LimitRule.REMOVAL.after(), rule.maxGap(input))).renewed(now);
-                    alarm.clearing = null;
-                    result.written().put(name, alarm.entry(StateEntry.NEVER));
+                    alarm.expiry = new Expiry(Math.max(LimitRule.REMOVAL_GRACE.afterMillis(), rule.maxGapMillis(input))).renewedValue(now);
+                    alarm.clearingKanban = null;
+                    result.written().put(name, alarm.toStateEntry(StateEntry.NEVER));
                 } else {
                     result.removed().add(name);
                 }
@@ -342,16 +342,16 @@ final class LimitReading {
      * Moves a raised alarm from a former name of the machine to its current name, if the value violates the same side.
      * The alarm then stays acknowledged or shelved, and is not raised again. Returns whether an alarm was moved.
      */
-    private boolean adopt(Limit limit, Object value, String name) {
-        for (String former : formerSuffixes) {
-            String old = LimitRule.PREFIX + limit.key() + former;
-            String side = AlarmEntry.side(state.value(old));
-            if (AlarmEntry.is(state.value(old), Phase.RAISED)
-                    && (state.value(old).containsKey(Expiry.KEY)
-                            || result.written().containsKey(old))
-                    && limit.side(value, side).equals(side)) {
-                move(old, name, limit);
-                move(AlarmStep.SHELF + old, AlarmStep.SHELF + name, limit);
+    private boolean adoptFormerAlarm(Limit limit, Object value, String entryName) {
+        for (String formerSuffix : formerSuffixes) {
+            String formerName = LimitRule.ALARM_PREFIX + limit.key() + formerSuffix;
+            String side = AlarmEntry.sideOf(state.value(formerName));
+            if (AlarmEntry.hasPhase(state.value(formerName), Phase.RAISED)
+                    && (state.value(formerName).containsKey(Expiry.KEY)
+                            || result.written().containsKey(formerName))
+                    && limit.sideOf(value, side).equals(side)) {
+                moveEntry(formerName, entryName, limit);
+                moveEntry(AlarmTransition.SHELF_PREFIX + formerName, AlarmTransition.SHELF_PREFIX + entryName, limit);
                 return true;
             }
         }
@@ -362,39 +362,39 @@ final class LimitReading {
      * Moves a shelf from the machine's former name, for an alarm that was not raised when the name changed. Returns a
      * temporary state with only that shelf, or the unchanged state if there is no shelf to move.
      */
-    private RuleState withFormerShelf(Limit limit, String name) {
-        for (String former : formerSuffixes) {
-            String old = LimitRule.PREFIX + limit.key() + former;
-            String oldClock = LimitRule.clock(input) + former;
-            if (state.value(old).isEmpty()
-                    && (state.value(oldClock).isEmpty() || result.removed().contains(oldClock))) {
-                move(AlarmStep.SHELF + old, AlarmStep.SHELF + name, limit);
+    private RuleState moveFormerShelf(Limit limit, String entryName) {
+        for (String formerSuffix : formerSuffixes) {
+            String formerName = LimitRule.ALARM_PREFIX + limit.key() + formerSuffix;
+            String formerClockName = LimitRule.clockEntryPrefix(input) + formerSuffix;
+            if (state.value(formerName).isEmpty()
+                    && (state.value(formerClockName).isEmpty() || result.removed().contains(formerClockName))) {
+                moveEntry(AlarmTransition.SHELF_PREFIX + formerName, AlarmTransition.SHELF_PREFIX + entryName, limit);
             }
         }
-        if (!(result.written().get(AlarmStep.SHELF + name) instanceof StateEntry shelf)) {
+        if (!(result.written().get(AlarmTransition.SHELF_PREFIX + entryName) instanceof StateEntry shelf)) {
             return state;
         }
-        RuleState shelved = new RuleState();
-        shelved.put(AlarmStep.SHELF + name, shelf);
-        return shelved;
+        RuleState stateWithShelf = new RuleState();
+        stateWithShelf.put(AlarmTransition.SHELF_PREFIX + entryName, shelf);
+        return stateWithShelf;
     }
 
-    private void move(String from, String to, Limit limit) {
+    private void moveEntry(String from, String to, Limit limit) {
         if (!state.value(from).isEmpty()) {
             AlarmEntry alarm = new AlarmEntry(state.value(from));
-            alarm.group = group(limit);
+            alarm.group = groupOf(limit);
             alarm.kanban = alarm.kanban.withMetadata(
-                    Metadata.with(alarm.kanban.metadata(), Limits.MACHINE, rule.name(machine)));
+                    Metadata.with(alarm.kanban.metadata(), LimitTable.MACHINE_FIELD, rule.machineName(machineGroup)));
             alarm.expiry = null;
             result.written().remove(from);
             result.removed().add(from);
-            result.written().put(to, alarm.entry(state.due(from)));
+            result.written().put(to, alarm.toStateEntry(state.dueTime(from)));
         }
     }
 
-    private Map<String, Object> group(Limit limit) {
-        Map<String, Object> group = new LinkedHashMap<>(machine);
-        group.putAll(limit.names());
+    private Map<String, Object> groupOf(Limit limit) {
+        Map<String, Object> group = new LinkedHashMap<>(machineGroup);
+        group.putAll(limit.identifyingFields());
         return group;
     }
 }

@@ -28,54 +28,54 @@ import org.jspecify.annotations.Nullable;
 final class LimitRule extends AlarmRule {
 
     /** The prefix of an alarm's entry name. The {@linkplain Limit#key limit's key} follows on the same line. */
-    static final String PREFIX = "limit ";
+    static final String ALARM_PREFIX = "limit ";
 
     /** The prefix of the entry with the time of a machine's last reading. The sender follows. */
-    private static final String CLOCK = "clock ";
+    private static final String CLOCK_PREFIX = "clock ";
 
-    static final String VALUE = "value";
+    static final String VALUE_FIELD = "value";
 
     /** How long an alarm survives the removal of its row, in case the file is only partly saved. */
-    static final Expiry REMOVAL = new Expiry(30_000);
+    static final Expiry REMOVAL_GRACE = new Expiry(30_000);
 
     /** The maximum gap between readings for a sender whose sending interval is unknown. */
-    private static final long UNKNOWN_GAP = 600_000;
+    private static final long DEFAULT_MAX_GAP_MILLIS = 600_000;
 
     /**
      * The maximum number of tags whose alarm is pending, raised or shelved (suppressed by an operator). The remaining
-     * entries are reserved for each machine's clock and {@link LimitReading#OVERFLOW}.
+     * entries are reserved for each machine's clock and {@link LimitReading#OVERFLOW_LIMIT}.
      */
-    static final int MAX_TAGS = RuleState.MAX_ENTRIES - 1_000;
+    static final int MAX_ACTIVE_ALARMS = RuleState.MAX_ENTRIES - 1_000;
 
-    final Limits limits;
+    final LimitTable limits;
     /** The setting {@code combine}: whether different cameras or MQTT devices share their alarms. */
-    private final boolean combines;
+    private final boolean combinesDevices;
 
     private final boolean hasBy;
     /**
      * The grouping for kanban without a machine name. If {@code by} is set or every row names a machine, this grouping
      * rejects such kanban, and they move to the dead-letter queue.
      */
-    private final Series unnamed;
+    private final SeriesGrouping unnamedSeries;
 
-    LimitRule(RuleSettings written) {
-        super(written);
-        limits = written.context.limits();
-        combines = written.combines();
-        hasBy = written.has("by");
+    LimitRule(RuleSettings ruleSettings) {
+        super(ruleSettings);
+        limits = ruleSettings.context.limits();
+        combinesDevices = ruleSettings.allowsMixing();
+        hasBy = ruleSettings.has("by");
         boolean needsName =
                 hasBy || (!limits.byMachine().isEmpty() && !limits.byMachine().containsKey(""));
-        unnamed = needsName ? series : new Series("", series.time(), series.zone());
+        unnamedSeries = needsName ? series : new SeriesGrouping("", series.time(), series.zone());
         for (String key : List.of("when", Expiry.SETTING)) {
-            if (written.has(key)) {
-                written.fault(
+            if (ruleSettings.has(key)) {
+                ruleSettings.addError(
                         "'" + key + "' does not go with 'limits'", "remove it, or give it an alarm of its own", key);
             }
         }
     }
 
     @Override
-    public long maxDelay() {
+    public long maxDelayMillis() {
         return limits.byMachine().values().stream()
                 .flatMap(rows -> rows.values().stream())
                 .mapToLong(limit -> limit.delay() + limit.terms().clearDelay())
@@ -89,55 +89,55 @@ final class LimitRule extends AlarmRule {
      */
     @Override
     public Step start(RuleState state, long now) {
-        Step dropped = drop(state, name -> !isEntry(name, CLOCK) && !isEntry(name, PREFIX), now, AlarmStep.REMOVED);
+        Step dropped = dropSeries(state, name -> !isCurrentEntry(name, CLOCK_PREFIX) && !isCurrentEntry(name, ALARM_PREFIX), now, AlarmTransition.REMOVED_REASON);
         Map<String, StateEntry> written = new HashMap<>();
         Set<String> removed = new HashSet<>(dropped.removed());
-        Map<String, Map<String, Limit>> rows = new HashMap<>();
-        Set<String> known = state.entries().keySet().stream()
-                .filter(name -> isEntry(name, CLOCK))
-                .map(name -> name(group(name)))
+        Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
+        Set<String> knownMachines = state.entries().keySet().stream()
+                .filter(name -> isCurrentEntry(name, CLOCK_PREFIX))
+                .map(name -> machineName(groupOfEntry(name)))
                 .collect(Collectors.toSet());
         state.entries().forEach((name, entry) -> {
-            if (!isEntry(name, PREFIX)) {
+            if (!isCurrentEntry(name, ALARM_PREFIX)) {
                 return;
             }
             AlarmEntry alarm = new AlarmEntry(entry.value());
-            String machine = name(group(name));
-            String key = name.substring(PREFIX.length(), name.indexOf('\n'));
-            Limit limit = rows.computeIfAbsent(machine, this::byKey).get(key);
-            Object value = alarm.kanban.metadata().get(VALUE);
+            String machine = machineName(groupOfEntry(name));
+            String key = name.substring(ALARM_PREFIX.length(), name.indexOf('\n'));
+            Limit limit = limitsByMachine.computeIfAbsent(machine, this::limitsByKey).get(key);
+            Object value = alarm.kanban.metadata().get(VALUE_FIELD);
             if (alarm.phase == Phase.RAISED) {
                 // Schedule a raised alarm to expire if its row has left the file, or if its machine name is no longer
                 // in use. Otherwise cancel any expiry. While the file has errors, no row counts as removed.
-                boolean gone =
-                        limits.complete() && (limit == null || (alarm.ownRow && !limits.hasOwnRow(machine, key)));
-                boolean retired = alarm.expiry != null && !known.contains(machine);
-                if (gone || alarm.expiry != null) {
-                    alarm.expiry = gone || retired ? REMOVAL.renewed(now) : null;
-                    alarm.clearing = null;
-                    written.put(name, alarm.entry(entry.due()));
-                } else if (alarm.clearing != null && limit != null) {
+                boolean isRowRemoved =
+                        limits.isComplete() && (limit == null || (alarm.isMachineSpecific && !limits.hasMachineSpecificRow(machine, key)));
+                boolean isNameRetired = alarm.expiry != null && !knownMachines.contains(machine);
+                if (isRowRemoved || alarm.expiry != null) {
+                    alarm.expiry = isRowRemoved || isNameRetired ? REMOVAL_GRACE.renewedValue(now) : null;
+                    alarm.clearingKanban = null;
+                    written.put(name, alarm.toStateEntry(entry.due()));
+                } else if (alarm.clearingKanban != null && limit != null) {
                     // The alarm is waiting to clear. Cancel that if its last value violates the new limit.
-                    if (!limit.side(alarm.clearing.metadata().get(VALUE), AlarmEntry.side(entry.value()))
+                    if (!limit.sideOf(alarm.clearingKanban.metadata().get(VALUE_FIELD), AlarmEntry.sideOf(entry.value()))
                             .equals(Limit.OK)) {
-                        alarm.clearing = null;
+                        alarm.clearingKanban = null;
                     }
                     written.put(
-                            name, alarm.entry(alarm.adjustWait(0, limit.terms().clearDelay(), entry.due(), now)));
+                            name, alarm.toStateEntry(alarm.adjustDelay(0, limit.terms().clearDelay(), entry.due(), now)));
                 }
-            } else if (limit != null && limit.lacksBound(AlarmEntry.side(entry.value()))) {
+            } else if (limit != null && limit.isBoundUnknown(AlarmEntry.sideOf(entry.value()))) {
                 // Another tag supplies the bound, and its value is unknown here, so the alarm stays pending.
-                written.put(name, alarm.entry(alarm.adjustWait(limit.delay(), 0, entry.due(), now)));
+                written.put(name, alarm.toStateEntry(alarm.adjustDelay(limit.delay(), 0, entry.due(), now)));
             } else if (limit == null
-                    ? limits.complete()
-                    : !limit.side(value, Limit.OK).equals(AlarmEntry.side(entry.value()))) {
+                    ? limits.isComplete()
+                    : !limit.sideOf(value, Limit.OK).equals(AlarmEntry.sideOf(entry.value()))) {
                 // A pending alarm ends if its row is gone, or if its value no longer violates the same side.
                 removed.add(name);
             } else if (limit != null && value != null) {
                 // The alarm stays pending, with the row's new text, priority and delay.
-                alarm.kanban = alarmKanban(alarm.kanban.metadata(), limit, value, Limit.OK, alarm.sender);
-                alarm.ownRow = limits.hasOwnRow(machine, key);
-                written.put(name, alarm.entry(alarm.adjustWait(limit.delay(), 0, entry.due(), now)));
+                alarm.kanban = buildAlarmKanban(alarm.kanban.metadata(), limit, value, Limit.OK, alarm.sender);
+                alarm.isMachineSpecific = limits.hasMachineSpecificRow(machine, key);
+                written.put(name, alarm.toStateEntry(alarm.adjustDelay(limit.delay(), 0, entry.due(), now)));
             }
         });
         return new Step(dropped.outputs(), written, removed);
@@ -147,30 +147,30 @@ final class LimitRule extends AlarmRule {
     public Step receive(RuleState state, RuleInput received, long now) {
         RuleInput input = withMachineName(state, received);
         Map<String, @Nullable Object> metadata = input.metadata();
-        Series chosen = Metadata.has(metadata, series.by()) ? series : unnamed;
-        Map<String, Object> machine = chosen.group(metadata);
-        if (!(OperatorAction.of(input, chosen).orElse(null) instanceof OperatorAction action)) {
+        SeriesGrouping grouping = Metadata.has(metadata, series.by()) ? series : unnamedSeries;
+        Map<String, Object> machineGroup = grouping.groupIn(metadata);
+        if (!(OperatorAction.of(input, grouping).orElse(null) instanceof OperatorAction action)) {
             // Only a name that AION has derived, as opposed to one in the reading, can have former names.
-            boolean derived =
-                    !input.sender().isEmpty() && !Metadata.has(received.metadata(), series.by()) && !machine.isEmpty();
+            boolean isNameDerived =
+                    !input.sender().isEmpty() && !Metadata.has(received.metadata(), series.by()) && !machineGroup.isEmpty();
             LimitReading reading = new LimitReading(
-                    this, state, input, machine, derived ? formerSuffixes(name(machine), received) : List.of(), now);
-            Step step = reading.step();
-            origins.record(name(machine), reading.watchedTags, received);
+                    this, state, input, machineGroup, isNameDerived ? formerSuffixes(machineName(machineGroup), received) : List.of(), now);
+            Step step = reading.checkLimits();
+            mixingDetector.record(machineName(machineGroup), reading.tagsToCheckForMixing, received);
             return step;
         }
         // The kanban is an operator's action. FORGET without a tag applies to all entries of the machine.
         String entryPrefix = metadata.get("tag") instanceof Object tag
-                ? PREFIX + Limit.key(tag.toString(), Objects.toString(metadata.get("level"), "")) + "\n"
+                ? ALARM_PREFIX + Limit.key(tag.toString(), Objects.toString(metadata.get("level"), "")) + "\n"
                 : "";
         return action.kind() == OperatorAction.Kind.FORGET
                 ? forget(
                         state,
                         name -> name.startsWith(entryPrefix)
-                                && name(group(name)).equals(name(machine)),
+                                && machineName(groupOfEntry(name)).equals(machineName(machineGroup)),
                         action,
                         input)
-                : new AlarmStep(settings, state, entryPrefix + series.name(machine)).apply(action, input.time(), now);
+                : new AlarmTransition(settings, state, entryPrefix + series.entryName(machineGroup)).apply(action, input.time(), now);
     }
 
     /**
@@ -183,26 +183,26 @@ final class LimitRule extends AlarmRule {
             return super.wake(state, name, now);
         }
         List<LastReading> readings = lastReadings(state);
-        long latest = readings.stream().mapToLong(LastReading::heard).max().orElse(now);
-        String machine = name(group(name));
+        long latestArrival = readings.stream().mapToLong(LastReading::receivedAt).max().orElse(now);
+        String machine = machineName(groupOfEntry(name));
         // Look for a row that gets no values. The causes "invalid" and "impossible" show that the tag exists, so it is
         // not misspelt. "unheard" means that a machine has sent no reading, and "missing" that its readings lack the
         // tag.
-        boolean keep = Coverage.of(limits, readings, List.of(), _ -> List.of(), latest).blind().stream()
-                .filter(gap -> !List.of("invalid", "impossible").contains(gap.cause()))
-                .anyMatch(gap -> gap.machine().equals(machine)
-                        || gap.cause().equals("unheard")
-                        || (machine.isEmpty() && !gap.cause().equals("missing")));
-        return keep
-                ? state.update(name, Expiry.KEY, REMOVAL.renewed(now))
-                : drop(state, name::equals, now, AlarmStep.REMOVED);
+        boolean shouldKeep = Coverage.of(limits, readings, List.of(), _ -> List.of(), latestArrival).blind().stream()
+                .filter(blind -> !List.of("invalid", "impossible").contains(blind.cause()))
+                .anyMatch(blind -> blind.machine().equals(machine)
+                        || blind.cause().equals("unheard")
+                        || (machine.isEmpty() && !blind.cause().equals("missing")));
+        return shouldKeep
+                ? state.planUpdate(name, Expiry.KEY, REMOVAL_GRACE.renewedValue(now))
+                : dropSeries(state, name::equals, now, AlarmTransition.REMOVED_REASON);
     }
 
     @Override
     public List<LastReading> lastReadings(RuleState state) {
         return state.entries().keySet().stream()
-                .filter(name -> isEntry(name, CLOCK) && state.value(name).containsKey(LastReading.KEY))
-                .map(name -> LastReading.of(name(group(name)), state.value(name)))
+                .filter(name -> isCurrentEntry(name, CLOCK_PREFIX) && state.value(name).containsKey(LastReading.KEY))
+                .map(name -> LastReading.of(machineName(groupOfEntry(name)), state.value(name)))
                 .toList();
     }
 
@@ -210,17 +210,17 @@ final class LimitRule extends AlarmRule {
      * Returns the first line of the clock entry's name. It includes the source, because two connectors may send
      * different tags of one machine.
      */
-    static String clock(RuleInput input) {
-        String source = MachineId.source(input.metadata(), input.sender());
-        return CLOCK + (source.equals(input.sender()) ? source : input.sender() + " " + source).replace('\n', ' ');
+    static String clockEntryPrefix(RuleInput input) {
+        String source = MachineId.sourceOf(input.metadata(), input.sender());
+        return CLOCK_PREFIX + (source.equals(input.sender()) ? source : input.sender() + " " + source).replace('\n', ' ');
     }
 
     /**
      * Returns the time without a reading after which a machine counts as silent. The setting {@code silence}, held in
-     * {@link AlarmSettings#delay}, overrides the value derived from the sender's sending interval.
+     * {@link AlarmSettings#delayMillis}, overrides the value derived from the sender's sending interval.
      */
-    long maxGap(RuleInput input) {
-        return settings.delay > 0 ? settings.delay : sources.maxGaps().getOrDefault(input.sender(), UNKNOWN_GAP);
+    long maxGapMillis(RuleInput input) {
+        return settings.delayMillis > 0 ? settings.delayMillis : sources.maxGaps().getOrDefault(input.sender(), DEFAULT_MAX_GAP_MILLIS);
     }
 
     /**
@@ -228,71 +228,71 @@ final class LimitRule extends AlarmRule {
      * or the existing state names it.
      */
     private RuleInput withMachineName(RuleState state, RuleInput input) {
-        if (hasBy || Metadata.has(input.metadata(), Limits.MACHINE)) {
+        if (hasBy || Metadata.has(input.metadata(), LimitTable.MACHINE_FIELD)) {
             return series.withIdentity(input);
         }
-        String id = MachineId.of(input.metadata(), sources.sourceOf(input.sender()));
-        String device = combines ? "" : Origin.device(input.metadata());
-        boolean listed = limits.byMachine().containsKey(id);
-        if (!device.isEmpty() && !device.equals(id) && !sources.isOnly(device)) {
+        String machineId = MachineId.of(input.metadata(), sources.sourceOf(input.sender()));
+        String device = combinesDevices ? "" : Origin.deviceName(input.metadata());
+        boolean isInLimitsFile = limits.byMachine().containsKey(machineId);
+        if (!device.isEmpty() && !device.equals(machineId) && !sources.isOnlyOrigin(device)) {
             // For a camera or MQTT device, use "source/device" where needed, so that the source's rows still apply and
             // equal names on two MQTT brokers stay distinct.
-            String full = id + "/" + device;
-            boolean prefixed = listed
-                    || hasClock(state, input, full)
+            String qualifiedName = machineId + "/" + device;
+            boolean needsQualifiedName = isInLimitsFile
+                    || hasClockEntry(state, input, qualifiedName)
                     || Set.copyOf(sources.bySender().values()).size() > 1;
-            return input.with(Limits.MACHINE, prefixed && !id.isEmpty() ? full : device);
+            return input.with(LimitTable.MACHINE_FIELD, needsQualifiedName && !machineId.isEmpty() ? qualifiedName : device);
         }
-        boolean named = sources.several()
-                || (MachineId.isReading(input.metadata()) && !sources.isOnly(id))
-                || listed
-                || hasClock(state, input, id);
-        return named && !id.isEmpty() ? input.with(Limits.MACHINE, id) : input;
+        boolean needsName = sources.several()
+                || (MachineId.isReading(input.metadata()) && !sources.isOnlyOrigin(machineId))
+                || isInLimitsFile
+                || hasClockEntry(state, input, machineId);
+        return needsName && !machineId.isEmpty() ? input.with(LimitTable.MACHINE_FIELD, machineId) : input;
     }
 
-    private boolean hasClock(RuleState state, RuleInput input, String id) {
-        return state.entries().containsKey(clock(input) + suffix(id));
+    private boolean hasClockEntry(RuleState state, RuleInput input, String machineId) {
+        return state.entries().containsKey(clockEntryPrefix(input) + entrySuffix(machineId));
     }
 
     /**
      * Returns the entry name suffixes that this machine may have had before: under an old connector name, a shorter
      * name, or none.
      */
-    private List<String> formerSuffixes(String id, RuleInput received) {
+    private List<String> formerSuffixes(String machineId, RuleInput received) {
         String source = MachineId.of(received.metadata(), sources.sourceOf(received.sender()));
-        return Stream.of(sources.formerName(id), Origin.device(received.metadata()), source, "")
+        return Stream.of(sources.formerName(machineId), Origin.deviceName(received.metadata()), source, "")
                 .distinct()
-                .filter(former -> !former.equals(id))
-                .map(this::suffix)
+                .filter(former -> !former.equals(machineId))
+                .map(this::entrySuffix)
                 .toList();
     }
 
-    private String suffix(String id) {
-        return "\n" + series.name(id.isEmpty() ? Map.of() : Map.of(series.by(), id));
+    private String entrySuffix(String machineId) {
+        return "\n" + series.entryName(machineId.isEmpty() ? Map.of() : Map.of(series.by(), machineId));
     }
 
     /**
      * Builds the small kanban that an alarm stores and sends for a reading. It includes the row's text and priority, so
      * that they survive the row's removal.
      */
-    Kanban alarmKanban(
-            Map<String, @Nullable Object> reading, Limit limit, @Nullable Object value, String raised, String sender) {
+    Kanban buildAlarmKanban(
+            Map<String, @Nullable Object> reading, Limit limit, @Nullable Object value, String raisedSide, String sender) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (String path : List.of(series.by(), series.time())) {
             if (!path.isEmpty() && Metadata.has(reading, path)) {
                 Metadata.put(fields, path, Metadata.get(reading, path));
             }
         }
-        String machine = Metadata.has(fields, series.by()) ? name(series.group(fields)) + ", " : "";
-        String side = limit.side(value, raised);
-        fields.putAll(limit.names());
+        String machinePrefix = Metadata.has(fields, series.by()) ? machineName(series.groupIn(fields)) + ", " : "";
+        String side = limit.sideOf(value, raisedSide);
+        fields.putAll(limit.identifyingFields());
         // A text or a list may be large, so only its type is kept.
         fields.put(
-                VALUE,
+                VALUE_FIELD,
                 value == null || value instanceof Limit.Unknown
                         ? null
-                        : Double.isNaN(Limit.number(value)) ? Metadata.describe(value) : value);
-        fields.put(AlarmEntry.SIDE, side);
+                        : Double.isNaN(Limit.toDouble(value)) ? Metadata.describeType(value) : value);
+        fields.put(AlarmEntry.SIDE_FIELD, side);
         fields.put(Limit.LOW, Double.isFinite(limit.low()) ? limit.low() : null);
         fields.put(Limit.HIGH, Double.isFinite(limit.high()) ? limit.high() : null);
         if (limit.path().word() instanceof TagPath word
@@ -303,16 +303,16 @@ final class LimitRule extends AlarmRule {
         if (limit.isOff()) {
             Metadata.put(fields, "alarm.reason", "suppressed");
         }
-        String text = machine + limit.tag() + limit.describe(value, side);
+        String text = machinePrefix + limit.tag() + limit.describeViolation(value, side);
         String template = limit.text().isEmpty() ? settings.text : limit.text();
         if (!side.equals(Limit.INVALID) && (settings.hasText || !limit.text().isEmpty())) {
-            text = AlarmSettings.fillIn(template, fields, sender);
+            text = AlarmSettings.fillPlaceholders(template, fields, sender);
         }
         // Store these under 'alarm'. Under 'machine', they would make receivers mistake the alarm for a reading.
-        if (TagValues.measuredAt(reading) instanceof Long time) {
-            Metadata.put(fields, "alarm.measured", Times.text(time));
+        if (TagValues.measurementTime(reading) instanceof Long time) {
+            Metadata.put(fields, "alarm.measured", RuleTimeFormat.format(time));
         }
-        if (MachineId.info(reading).getOrDefault("source", TagValues.at(reading, "alarm.source"))
+        if (MachineId.machineInfo(reading).getOrDefault("source", TagValues.valueAt(reading, "alarm.source"))
                 instanceof String source) {
             Metadata.put(fields, "alarm.source", source);
         }
@@ -325,16 +325,16 @@ final class LimitRule extends AlarmRule {
      * Returns whether an entry name has the given prefix and was created with the current {@code by} and {@code time}
      * settings.
      */
-    private boolean isEntry(String name, String prefix) {
-        return name.startsWith(prefix) && name.startsWith(series.prefix(), name.indexOf('\n') + 1);
+    private boolean isCurrentEntry(String name, String prefix) {
+        return name.startsWith(prefix) && name.startsWith(series.entryPrefix(), name.indexOf('\n') + 1);
     }
 
-    private Map<String, Limit> byKey(String machine) {
-        return Stream.concat(limits.of(machine).stream(), Stream.of(LimitReading.OVERFLOW))
+    private Map<String, Limit> limitsByKey(String machine) {
+        return Stream.concat(limits.limitsOf(machine).stream(), Stream.of(LimitReading.OVERFLOW_LIMIT))
                 .collect(Collectors.toMap(Limit::key, row -> row, (first, _) -> first));
     }
 
-    String name(Map<String, Object> machine) {
-        return Metadata.text(Objects.requireNonNullElse(machine.get(series.by()), ""));
+    String machineName(Map<String, Object> machineGroup) {
+        return Metadata.toText(Objects.requireNonNullElse(machineGroup.get(series.by()), ""));
     }
 }

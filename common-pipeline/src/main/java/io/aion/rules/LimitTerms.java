@@ -41,7 +41,7 @@ public record LimitTerms(
     }
 
     /** Returns the other tags on which the limit depends. */
-    public Stream<TagPath> tags() {
+    public Stream<TagPath> referencedTags() {
         return Stream.of(condition, lowTag, highTag).filter(Objects::nonNull);
     }
 
@@ -55,7 +55,7 @@ public record LimitTerms(
         return comparison == Comparison.EQUAL || comparison == Comparison.UNEQUAL;
     }
 
-    boolean hasTags() {
+    boolean dependsOnTags() {
         return condition != null || lowTag != null || highTag != null;
     }
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MachineId {
 
-    static final String SOURCE = "machine.source";
-    static final String UNIT = "machine.unit";
+    static final String SOURCE_FIELD = "machine.source";
+    static final String UNIT_FIELD = "machine.unit";
 
     private MachineId() {}
 
@@ -23,34 +23,34 @@ public final class MachineId {
      * @return the identity, or an empty string if nothing identifies a machine
      */
     public static String of(Map<String, @Nullable Object> metadata, String sender) {
-        if (info(metadata).get("name") instanceof Object name) {
-            return Metadata.text(name);
+        if (machineInfo(metadata).get("name") instanceof Object name) {
+            return Metadata.toText(name);
         }
-        String source = source(metadata, sender);
-        return info(metadata).get("unit") instanceof Object unit
-                ? (source.isEmpty() ? "" : source + "/") + Metadata.text(unit)
+        String source = sourceOf(metadata, sender);
+        return machineInfo(metadata).get("unit") instanceof Object unit
+                ? (source.isEmpty() ? "" : source + "/") + Metadata.toText(unit)
                 : source;
     }
 
     /** Returns {@code left} for {@code ovens/left}, and an identity without a unit as it is. */
-    public static String unit(String identity) {
+    public static String unitOf(String identity) {
         return identity.substring(identity.indexOf('/') + 1);
     }
 
     /** Returns {@code ovens} for {@code ovens/left}, and an identity without a unit as it is. */
-    public static String connector(String identity) {
+    public static String connectorOf(String identity) {
         return identity.split("/", 2)[0];
     }
 
     /** Works like {@link #of}, but also treats a camera or an MQTT device as a machine. */
-    static String ofAny(Map<String, @Nullable Object> metadata, String sender) {
-        String device = of(metadata, "").isEmpty() ? Origin.device(metadata) : "";
+    static String ofMachineOrDevice(Map<String, @Nullable Object> metadata, String sender) {
+        String device = of(metadata, "").isEmpty() ? Origin.deviceName(metadata) : "";
         return device.isEmpty() ? of(metadata, sender) : device;
     }
 
     /** Returns {@code machine.source}, or else the sender. */
-    static String source(Map<String, @Nullable Object> metadata, String sender) {
-        return info(metadata).get("source") instanceof String source ? source : sender;
+    static String sourceOf(Map<String, @Nullable Object> metadata, String sender) {
+        return machineInfo(metadata).get("source") instanceof String source ? source : sender;
     }
 
     /**
@@ -58,34 +58,34 @@ public final class MachineId {
      * {@code machine}.
      */
     static boolean isReading(Map<String, @Nullable Object> metadata) {
-        return Stream.of("source", "faults", "unit", "partial").anyMatch(info(metadata)::containsKey);
+        return Stream.of("source", "faults", "unit", "partial").anyMatch(machineInfo(metadata)::containsKey);
     }
 
     /** Sets {@code machine.name} in a reading that lacks it. */
     static RuleInput withName(RuleInput input) {
-        boolean known =
-                isReading(input.metadata()) || !Origin.device(input.metadata()).isEmpty();
-        return known ? withName(input, ofAny(input.metadata(), input.sender())) : input;
+        boolean isIdentifiable =
+                isReading(input.metadata()) || !Origin.deviceName(input.metadata()).isEmpty();
+        return isIdentifiable ? withName(input, ofMachineOrDevice(input.metadata(), input.sender())) : input;
     }
 
     /** Sets {@code machine.name} to the ID, unless the ID is empty or would replace a value. */
     static RuleInput withName(RuleInput input, String id) {
-        boolean free = input.metadata().getOrDefault("machine", Map.of()) instanceof Map
-                && !Metadata.has(input.metadata(), Limits.MACHINE);
-        return free && !id.isEmpty() ? input.with(Limits.MACHINE, id) : input;
+        boolean canSetName = input.metadata().getOrDefault("machine", Map.of()) instanceof Map
+                && !Metadata.has(input.metadata(), LimitTable.MACHINE_FIELD);
+        return canSetName && !id.isEmpty() ? input.with(LimitTable.MACHINE_FIELD, id) : input;
     }
 
     /** Sets {@code machine.source} in an unnamed reading, since the next rule will see a different sender. */
     static RuleInput withSource(RuleInput input) {
-        Map<String, @Nullable Object> info = info(input.metadata());
-        boolean lacks = !info.isEmpty() && !info.containsKey("name") && !Metadata.has(input.metadata(), SOURCE);
-        return lacks && !input.sender().isEmpty() && isReading(input.metadata())
-                ? input.with(SOURCE, input.sender())
+        Map<String, @Nullable Object> info = machineInfo(input.metadata());
+        boolean lacksSource = !info.isEmpty() && !info.containsKey("name") && !Metadata.has(input.metadata(), SOURCE_FIELD);
+        return lacksSource && !input.sender().isEmpty() && isReading(input.metadata())
+                ? input.with(SOURCE_FIELD, input.sender())
                 : input;
     }
 
     /** Returns the object {@code machine}, or an empty map. */
-    static Map<String, @Nullable Object> info(Map<String, @Nullable Object> metadata) {
-        return Metadata.object(metadata.get("machine"));
+    static Map<String, @Nullable Object> machineInfo(Map<String, @Nullable Object> metadata) {
+        return Metadata.asObject(metadata.get("machine"));
     }
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Metadata {
 
-    /** The overhead that {@link #size} counts for each map entry or list element. */
-    private static final int VALUE_SIZE = 16;
+    /** The overhead that {@link #estimateSize} counts for each map entry or list element. */
+    private static final int OVERHEAD_BYTES = 16;
 
     /** Marks a missing field, since null is a valid value. */
     private enum Absent {
@@ -27,7 +27,7 @@ final class Metadata {
     static @Nullable Object get(Map<String, @Nullable Object> metadata, String path) {
         Object value = find(metadata, path);
         if (value instanceof Absent) {
-            throw new RuleRefusalException(missing(path));
+            throw new RuleRefusalException(missingFieldMessage(path));
         }
         return value;
     }
@@ -53,19 +53,19 @@ final class Metadata {
             return metadata.get(path);
         }
         Object value = metadata;
-        for (String step : path.split("\\.", -1)) {
+        for (String segment : path.split("\\.", -1)) {
             value = switch (value) {
-                case Map<?, ?> map when map.containsKey(step) -> map.get(step);
+                case Map<?, ?> map when map.containsKey(segment) -> map.get(segment);
                 case List<?> list
-                when step.matches("[0-9]{1,9}") && Integer.parseInt(step) < list.size() ->
-                    list.get(Integer.parseInt(step));
+                when segment.matches("[0-9]{1,9}") && Integer.parseInt(segment) < list.size() ->
+                    list.get(Integer.parseInt(segment));
                 case null, default -> Absent.FIELD;
             };
         }
         return value;
     }
 
-    static String missing(String path) {
+    static String missingFieldMessage(String path) {
         return "the kanban has no field " + path;
     }
 
@@ -86,8 +86,8 @@ final class Metadata {
         if (dot < 0 || target.containsKey(path)) {
             target.put(path, value);
         } else {
-            String first = path.substring(0, dot);
-            target.put(first, with(object(target.get(first)), path.substring(dot + 1), value));
+            String firstSegment = path.substring(0, dot);
+            target.put(firstSegment, with(asObject(target.get(firstSegment)), path.substring(dot + 1), value));
         }
     }
 
@@ -97,7 +97,7 @@ final class Metadata {
         if (dot < 0 || target.containsKey(path)) {
             target.remove(path);
         } else if (target.get(path.substring(0, dot)) instanceof Map<?, ?> inner) {
-            Map<String, @Nullable Object> copy = new LinkedHashMap<>(object(inner));
+            Map<String, @Nullable Object> copy = new LinkedHashMap<>(asObject(inner));
             remove(copy, path.substring(dot + 1));
             target.put(path.substring(0, dot), copy);
         }
@@ -105,7 +105,7 @@ final class Metadata {
 
     /** Returns the value as an object, or an empty map if it has another type. */
     @SuppressWarnings("unchecked")
-    static Map<String, @Nullable Object> object(@Nullable Object value) {
+    static Map<String, @Nullable Object> asObject(@Nullable Object value) {
         return value instanceof Map<?, ?> map ? (Map<String, @Nullable Object>) map : Map.of();
     }
 
@@ -120,21 +120,21 @@ final class Metadata {
     }
 
     /** Returns the value as a list, or an empty list if it has another type. */
-    static List<?> list(@Nullable Object value) {
+    static List<?> asList(@Nullable Object value) {
         return value instanceof List<?> list ? list : List.of();
     }
 
     /** Builds nested metadata from a map of paths to values. */
-    static Map<String, @Nullable Object> nested(Map<String, ? extends @Nullable Object> byPath) {
+    static Map<String, @Nullable Object> nest(Map<String, ? extends @Nullable Object> valuesByPath) {
         Map<String, @Nullable Object> metadata = Map.of();
-        for (String path : byPath.keySet()) {
-            metadata = with(metadata, path, byPath.get(path));
+        for (String path : valuesByPath.keySet()) {
+            metadata = with(metadata, path, valuesByPath.get(path));
         }
         return metadata;
     }
 
     /** Formats a value as text. 7 and 7.0 give the same text, because senders differ in their number types. */
-    static String text(Object value) {
+    static String toText(Object value) {
         return value instanceof Double number
                 ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
                 : value.toString();
@@ -144,7 +144,7 @@ final class Metadata {
      * Describes the type of a value for a dead-letter reason. The value itself is omitted, because it may be personal
      * data.
      */
-    static String describe(@Nullable Object value) {
+    static String describeType(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
             case String _ -> "a text";
@@ -156,17 +156,17 @@ final class Metadata {
     }
 
     /** Estimates the size of a value in bytes. */
-    static long size(@Nullable Object value) {
+    static long estimateSize(@Nullable Object value) {
         long size = 0;
         switch (value) {
             case Map<?, ?> map -> {
                 for (Map.Entry<?, ?> entry : map.entrySet()) {
-                    size += VALUE_SIZE + size(entry.getKey()) + size(entry.getValue());
+                    size += OVERHEAD_BYTES + estimateSize(entry.getKey()) + estimateSize(entry.getValue());
                 }
             }
             case List<?> list -> {
                 for (Object element : list) {
-                    size += VALUE_SIZE + size(element);
+                    size += OVERHEAD_BYTES + estimateSize(element);
                 }
             }
             case String text -> size = text.length();

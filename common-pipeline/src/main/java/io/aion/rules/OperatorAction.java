@@ -20,18 +20,18 @@ import org.jspecify.annotations.Nullable;
  * @param by the group to act on, such as {@code fridge=f07}; empty for a rule without {@code by}
  * @param since the start time of the acknowledged alarm, so that a newer alarm stays unacknowledged; empty for any
  * @param user the operator, or empty if unknown
- * @param millis how long to shelve (suppress) the alarm
+ * @param shelveMillis how long to shelve (suppress) the alarm
  * @param reason the reason for shelving
  */
-public record OperatorAction(Kind kind, Map<String, Object> by, String since, String user, long millis, String reason) {
+public record OperatorAction(Kind kind, Map<String, Object> by, String since, String user, long shelveMillis, String reason) {
 
     /**
      * The maximum time for which an alarm may be shelved (suppressed). An alarm that needs longer should be corrected
      * or deleted.
      */
-    public static final Duration MAX_SHELVED = Duration.ofDays(30);
+    public static final Duration MAX_SHELVE_DURATION = Duration.ofDays(30);
 
-    private static final String FIELD = "aion-operator";
+    private static final String METADATA_FIELD = "aion-operator";
 
     /**
      * The kinds of actions. {@link #SEEN} acknowledges an alarm, and {@link #SHELVE} suppresses it for a time.
@@ -45,11 +45,11 @@ public record OperatorAction(Kind kind, Map<String, Object> by, String since, St
         FORGET;
 
         /** Returns the kind with the given lower-case name. */
-        public static Optional<Kind> of(String word) {
-            return Stream.of(values()).filter(kind -> kind.word().equals(word)).findFirst();
+        public static Optional<Kind> of(String lowerCaseName) {
+            return Stream.of(values()).filter(kind -> kind.lowerCaseName().equals(lowerCaseName)).findFirst();
         }
 
-        private String word() {
+        private String lowerCaseName() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -58,33 +58,33 @@ public record OperatorAction(Kind kind, Map<String, Object> by, String since, St
      * Returns the kanban for this action. The {@code by} value is at the same path as in readings, so that an erasure
      * of personal data finds it.
      */
-    public Kanban kanban() {
+    public Kanban toKanban() {
         return Kanban.of(Metadata.with(
-                Metadata.nested(by),
-                FIELD,
+                Metadata.nest(by),
+                METADATA_FIELD,
                 new TreeMap<>(Map.of(
-                        "action", kind.word(), "since", since, "user", user, "millis", millis, "reason", reason))));
+                        "action", kind.lowerCaseName(), "since", since, "user", user, "millis", shelveMillis, "reason", reason))));
     }
 
     /**
      * Returns the action in an input, or empty for an ordinary kanban. A kanban that a microservice has sent never
      * counts as an action, because its fields may come from anyone on the network.
      */
-    static Optional<OperatorAction> of(RuleInput input, Series series) {
-        Map<String, @Nullable Object> fields = Metadata.object(input.metadata().get(FIELD));
+    static Optional<OperatorAction> of(RuleInput input, SeriesGrouping series) {
+        Map<String, @Nullable Object> fields = Metadata.asObject(input.metadata().get(METADATA_FIELD));
         if (fields.isEmpty() || !input.sender().isEmpty()) {
             return Optional.empty();
         }
-        Kind kind = Kind.of(text(fields, "action"))
-                .orElseThrow(() -> new RuleRefusalException(FIELD + ".action is not seen, shelve, unshelve or forget"));
-        long millis = Math.clamp(Metadata.getLong(fields, "millis", 0), 0, MAX_SHELVED.toMillis());
+        Kind kind = Kind.of(readText(fields, "action"))
+                .orElseThrow(() -> new RuleRefusalException(METADATA_FIELD + ".action is not seen, shelve, unshelve or forget"));
+        long shelveMillis = Math.clamp(Metadata.getLong(fields, "millis", 0), 0, MAX_SHELVE_DURATION.toMillis());
         return Optional.of(new OperatorAction(
                 kind,
-                series.group(input.metadata()),
-                text(fields, "since"),
-                text(fields, "user"),
-                millis,
-                text(fields, "reason")));
+                series.groupIn(input.metadata()),
+                readText(fields, "since"),
+                readText(fields, "user"),
+                shelveMillis,
+                readText(fields, "reason")));
     }
 
     /** Returns whether this action deletes the state of the given group. */
@@ -99,10 +99,10 @@ public record OperatorAction(Kind kind, Map<String, Object> by, String since, St
     public static boolean matches(Map<String, Object> by, Map<String, ? extends @Nullable Object> group) {
         return by.entrySet().stream()
                 .allMatch(entry -> group.get(entry.getKey()) instanceof Object value
-                        && Metadata.text(value).equals(Metadata.text(entry.getValue())));
+                        && Metadata.toText(value).equals(Metadata.toText(entry.getValue())));
     }
 
-    private static String text(Map<String, @Nullable Object> fields, String key) {
+    private static String readText(Map<String, @Nullable Object> fields, String key) {
         return Objects.toString(fields.get(key), "");
     }
 }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Origin(String machine, String camera, String topic) {
 
-    private static final Pattern DEVICE_LEVEL =
+    private static final Pattern DEVICE_LEVEL_NAME =
             Pattern.compile("(?i)(machine|device|plc|camera|asset|station)_?(id|name)?");
-    private static final Pattern TAG_LEVEL = Pattern.compile(
+    private static final Pattern TAG_LEVEL_NAME = Pattern.compile(
             "(?i)(tag|event|what|signal|metric|measure(ment)?|quantity|field|key|var(iable)?|param(eter)?|property|attribute"
                     + "|(data)?point|value|type|kind|topic|message|state|status|action|command|cmd|alarm)s?_?(id|name|type)?");
 
@@ -25,15 +25,15 @@ public record Origin(String machine, String camera, String topic) {
      * Returns whether a level of an MQTT topic identifies a device, judging by the name that the subscription gives the
      * level, such as {@code plc_id}.
      *
-     * @param last whether it is the topic's last level, which more often names a tag
+     * @param isLastLevel whether it is the topic's last level, which more often names a tag
      */
-    public static boolean namesDevice(String level, boolean last) {
-        return last ? DEVICE_LEVEL.matcher(level).matches() : !namesTag(level);
+    public static boolean identifiesDevice(String level, boolean isLastLevel) {
+        return isLastLevel ? DEVICE_LEVEL_NAME.matcher(level).matches() : !identifiesTag(level);
     }
 
     /** Returns whether a named level of an MQTT topic identifies a tag or an event. */
-    public static boolean namesTag(String level) {
-        return TAG_LEVEL.matcher(level).matches();
+    public static boolean identifiesTag(String level) {
+        return TAG_LEVEL_NAME.matcher(level).matches();
     }
 
     /**
@@ -44,9 +44,9 @@ public record Origin(String machine, String camera, String topic) {
     static Origin of(Map<String, @Nullable Object> metadata, String source) {
         // An explicit machine name identifies the origin, whichever topic carries the reading.
         // Otherwise use the topic or, if it is absent, the topic levels that identify the device.
-        String topic = MachineId.info(metadata).containsKey("name")
+        String topic = MachineId.machineInfo(metadata).containsKey("name")
                 ? ""
-                : Metadata.object(metadata.get("mqtt")).get("topic") instanceof String name
+                : Metadata.asObject(metadata.get("mqtt")).get("topic") instanceof String name
                         ? name
                         : mqttDevice(metadata);
         // The source stands in for the machine only in a connector's reading, a window rule's output or an MQTT
@@ -57,13 +57,13 @@ public record Origin(String machine, String camera, String topic) {
                         MachineId.isReading(metadata) || metadata.containsKey("window") || !topic.isEmpty()
                                 ? source
                                 : ""),
-                camera(metadata),
+                cameraName(metadata),
                 topic);
     }
 
     /** Returns the name of the reading's camera or MQTT device, or an empty text. */
-    static String device(Map<String, @Nullable Object> metadata) {
-        String camera = camera(metadata);
+    static String deviceName(Map<String, @Nullable Object> metadata) {
+        String camera = cameraName(metadata);
         return camera.isEmpty() && MachineId.of(metadata, "").isEmpty() ? mqttDevice(metadata) : camera;
     }
 
@@ -72,41 +72,41 @@ public record Origin(String machine, String camera, String topic) {
      * readings.
      */
     boolean differsFrom(Origin other) {
-        boolean triggered =
+        boolean isTriggeredFrame =
                 !machine.isEmpty() && machine.equals(other.machine) && camera.isEmpty() != other.camera.isEmpty();
-        return !triggered && !equals(other);
+        return !isTriggeredFrame && !equals(other);
     }
 
-    String text() {
+    String displayName() {
         return (machine + " " + camera + " " + topic).strip().replace("  ", " ");
     }
 
     /**
      * Returns the camera's instance name, or empty. The first instance, such as {@code cam-001}, is just {@code cam}.
      */
-    private static String camera(Map<String, @Nullable Object> metadata) {
+    private static String cameraName(Map<String, @Nullable Object> metadata) {
         return metadata.get("camera") instanceof String name ? name.replaceFirst("-001$", "") : "";
     }
 
     /** Joins the values of the topic levels that identify a device, as in {@code hall1/press3}. */
     private static String mqttDevice(Map<String, @Nullable Object> metadata) {
-        Map<String, @Nullable Object> mqtt = Metadata.object(metadata.get("mqtt"));
+        Map<String, @Nullable Object> mqtt = Metadata.asObject(metadata.get("mqtt"));
         if (!mqtt.containsKey("levels")) {
             return "";
         }
         // "levels" maps each level's name to its value, in no particular order. Find the position of each value in the
         // topic; a value that occurs twice takes its last position the second time. The output of a window rule has no
         // topic, and then no level counts as the last.
-        List<String> parts = List.of(Objects.toString(mqtt.get("topic"), "").split("/", -1));
-        List<String> names = new ArrayList<>();
-        new TreeMap<>(Metadata.object(mqtt.get("levels"))).forEach((level, value) -> {
+        List<String> topicLevels = List.of(Objects.toString(mqtt.get("topic"), "").split("/", -1));
+        List<String> deviceParts = new ArrayList<>();
+        new TreeMap<>(Metadata.asObject(mqtt.get("levels"))).forEach((level, value) -> {
             String text = String.valueOf(value);
-            int index = names.contains(text) ? parts.lastIndexOf(text) : parts.indexOf(text);
-            if (namesDevice(level, index == parts.size() - 1)) {
-                names.add(text);
+            int index = deviceParts.contains(text) ? topicLevels.lastIndexOf(text) : topicLevels.indexOf(text);
+            if (identifiesDevice(level, index == topicLevels.size() - 1)) {
+                deviceParts.add(text);
             }
         });
-        names.sort(Comparator.comparingInt(parts::indexOf));
-        return AlarmSettings.truncate(String.join("/", names));
+        deviceParts.sort(Comparator.comparingInt(topicLevels::indexOf));
+        return AlarmSettings.truncate(String.join("/", deviceParts));
     }
 }

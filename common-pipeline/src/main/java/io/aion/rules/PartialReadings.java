@@ -23,7 +23,7 @@ public final class PartialReadings {
     public static boolean isUnchanged(Map<String, @Nullable Object> metadata, String path) {
         return Boolean.TRUE.equals(partialFlag(metadata))
                 && !metadata.containsKey(path)
-                && !metadata.containsKey(tag(path));
+                && !metadata.containsKey(rootField(path));
     }
 
     /**
@@ -39,23 +39,23 @@ public final class PartialReadings {
      * Merges in the changes within the deadband, which a connector sends as {@code machine.minor} if an alarm depends
      * on them.
      */
-    static Map<String, @Nullable Object> withMinor(Map<String, @Nullable Object> metadata) {
+    static Map<String, @Nullable Object> withMinorChanges(Map<String, @Nullable Object> metadata) {
         Map<String, @Nullable Object> minor =
-                Metadata.object(MachineId.info(metadata).get("minor"));
+                Metadata.asObject(MachineId.machineInfo(metadata).get("minor"));
         if (minor.isEmpty()) {
             return metadata;
         }
-        Map<String, @Nullable Object> all = new HashMap<>(minor);
-        all.putAll(metadata);
-        return all;
+        Map<String, @Nullable Object> merged = new HashMap<>(minor);
+        merged.putAll(metadata);
+        return merged;
     }
 
     /** Returns the first segment of a path, such as {@code motor} for {@code motor.speed}. */
-    public static String tag(String path) {
+    public static String rootField(String path) {
         return path.replace('[', '.').split("\\.", 2)[0];
     }
 
     private static @Nullable Object partialFlag(Map<String, @Nullable Object> metadata) {
-        return Metadata.object(metadata.get("machine")).get("partial");
+        return Metadata.asObject(metadata.get("machine")).get("partial");
     }
 }

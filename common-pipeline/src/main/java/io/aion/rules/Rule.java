@@ -34,7 +34,7 @@ public interface Rule {
      *
      * @throws InvalidSettingsException if the settings are invalid
      */
-    static List<InvalidSettingsException.Setting> warnings(
+    static List<InvalidSettingsException.Problem> warnings(
             String kind, Map<String, Object> settings, RuleContext context) {
         RuleSettings parsed = new RuleSettings(settings, context);
         of(kind, parsed);
@@ -49,12 +49,12 @@ public interface Rule {
             case "window" -> new WindowRule(parsed);
             default -> throw new IllegalArgumentException("there is no rule '" + kind + "'");
         };
-        parsed.requireNoFaults();
+        parsed.throwIfInvalid();
         return rule;
     }
 
     /** Erases personal data from the state of a removed rule, whose settings are no longer known. */
-    static Step eraseRemoved(String kind, RuleState state, Erasure erasure) {
+    static Step eraseStateOfRemoved(String kind, RuleState state, ErasureFilter erasure) {
         // Minimal settings suffice. An alarm uses this text in place of one that contained erased data.
         return of(kind, Map.of("text", "(erased)"), RuleContext.NONE).erase(state, erasure);
     }
@@ -65,7 +65,7 @@ public interface Rule {
     }
 
     /** Returns whether an output can have the given connection key. It is never called for {@code default}. */
-    default boolean sends(String key) {
+    default boolean canSendKey(String key) {
         return false;
     }
 
@@ -81,7 +81,7 @@ public interface Rule {
      * Returns how many milliseconds may pass before a kanban affects an output, such as a window's length or an alarm's
      * delays.
      */
-    default long maxDelay() {
+    default long maxDelayMillis() {
         return 0;
     }
 
@@ -108,17 +108,17 @@ public interface Rule {
     Step wake(RuleState state, String name, long now);
 
     /** Erases the matching personal data. The step has no outputs, and names only the entries that it changes. */
-    default Step erase(RuleState state, Erasure erasure) {
+    default Step erase(RuleState state, ErasureFilter erasure) {
         return Step.NONE;
     }
 
     /** Returns the fields that a {@code compute} remembers with {@code keep}, ordered by the value of {@code by}. */
-    default List<KeptFields> kept(RuleState state) {
+    default List<KeptFields> keptFields(RuleState state) {
         return List.of();
     }
 
     /** Returns the raised, unacknowledged and shelved alarms whose {@link ListedAlarm#by} matches, oldest first. */
-    default List<ListedAlarm> alarmsOf(RuleState state, Predicate<Map<String, @Nullable Object>> by) {
+    default List<ListedAlarm> alarmsOf(RuleState state, Predicate<Map<String, @Nullable Object>> groupFilter) {
         return List.of();
     }
 
@@ -142,10 +142,10 @@ public interface Rule {
      * Returns the connection keys of a rule type that are routed only if {@code nextService} in services.yml names
      * them. They never fall back to the entry {@code default}.
      */
-    static Set<String> keysOnRequest(String kind) {
+    static Set<String> optInKeys(String kind) {
         return switch (kind) {
-            case "alarm" -> AlarmStep.ON_REQUEST;
-            case "window" -> Set.of(WindowSettings.SO_FAR);
+            case "alarm" -> AlarmTransition.OPT_IN_KEYS;
+            case "window" -> Set.of(WindowSettings.INTERIM_KEY);
             default -> Set.of();
         };
     }

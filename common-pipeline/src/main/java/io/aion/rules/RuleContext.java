@@ -16,11 +16,11 @@ import java.util.Optional;
  * @param sources describes the microservices and machines from which the rule's input originates
  */
 public record RuleContext(
-        Optional<ZoneId> timeZone, boolean beforeQuery, Limits limits, ArrivalOrder arrival, Sources sources) {
+        Optional<ZoneId> timeZone, boolean beforeQuery, LimitTable limits, ArrivalOrder arrival, RuleSources sources) {
 
     /** The context of a rule outside any pipeline. */
     public static final RuleContext NONE =
-            new RuleContext(Optional.empty(), false, Limits.NONE, ArrivalOrder.BY_TIME, Sources.NONE);
+            new RuleContext(Optional.empty(), false, LimitTable.NONE, ArrivalOrder.BY_TIME, RuleSources.NONE);
 
     ZoneId zone() {
         return timeZone.orElse(ZoneOffset.UTC);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the settings of a rule, such as {@code alarm} or {@code window}, and collects errors and warnings. An invalid
- * setting is recorded and treated as absent, so that {@link #requireNoFaults} can report all errors together. Missing
+ * setting is recorded and treated as absent, so that {@link #throwIfInvalid} can report all errors together. Missing
  * settings are not reported, because the schema checks those.
  */
 final class RuleSettings {
@@ -22,8 +22,8 @@ final class RuleSettings {
     final RuleContext context;
 
     private final Map<String, Object> values;
-    private final List<InvalidSettingsException.Setting> faults = new ArrayList<>();
-    private final List<InvalidSettingsException.Setting> warnings = new ArrayList<>();
+    private final List<InvalidSettingsException.Problem> errors = new ArrayList<>();
+    private final List<InvalidSettingsException.Problem> warnings = new ArrayList<>();
 
     RuleSettings(Map<String, Object> values, RuleContext context) {
         this.context = context;
@@ -35,7 +35,7 @@ final class RuleSettings {
     }
 
     /** Returns whether the user intends the rule to mix the readings of several machines or other sources. */
-    boolean combines() {
+    boolean allowsMixing() {
         return Boolean.parseBoolean(text("combine"));
     }
 
@@ -44,82 +44,82 @@ final class RuleSettings {
         return values.getOrDefault(key, "").toString();
     }
 
-    Map<String, @Nullable Object> object(String key) {
-        return Metadata.object(values.get(key));
+    Map<String, @Nullable Object> getObject(String key) {
+        return Metadata.asObject(values.get(key));
     }
 
-    List<?> list(String key) {
-        return Metadata.list(values.get(key));
+    List<?> getList(String key) {
+        return Metadata.asList(values.get(key));
     }
 
     /** Returns a duration in milliseconds. */
     long millis(String key, long fallback) {
-        return parsed(RuleSettings::millis, key).orElse(fallback);
+        return parse(RuleSettings::millis, key).orElse(fallback);
     }
 
     /**
      * Parses the text at a path. Returns empty if the text is absent or invalid. If the parser throws an
      * {@link InvalidTextException}, it is recorded as an error.
      */
-    <T> Optional<T> parsed(Function<String, T> parser, String... path) {
+    <T> Optional<T> parse(Function<String, T> parser, String... path) {
         Object value = values;
         for (String key : path) {
-            value = Metadata.object(value).get(key);
+            value = Metadata.asObject(value).get(key);
         }
         try {
             return Optional.ofNullable(value).map(Object::toString).map(parser);
         } catch (InvalidTextException e) {
-            faults.add(setting(e.offset, e.getMessage(), e.hint, path));
+            errors.add(namedProblem(e.offset, e.getMessage(), e.hint, path));
             return Optional.empty();
         }
     }
 
-    Optional<Expression> expression(String... path) {
-        Optional<Expression> result = parsed(text -> new Expression(String.join(".", path), text), path);
+    Optional<Expression> parseExpression(String... path) {
+        Optional<Expression> result = parse(text -> new Expression(String.join(".", path), text), path);
         result.ifPresent(expression -> expression
                 .warnings()
-                .forEach(issue -> warnings.add(setting(issue.offset(), issue.message(), issue.hint(), path))));
+                .forEach(issue -> warnings.add(namedProblem(issue.offset(), issue.message(), issue.hint(), path))));
         return result;
     }
 
     /** Records an error in the setting at the path. The message is used as it is. */
-    void fault(String message, String hint, String... path) {
-        faults.add(new InvalidSettingsException.Setting(List.of(path), 0, message, hint));
+    void addError(String message, String hint, String... path) {
+        errors.add(new InvalidSettingsException.Problem(List.of(path), 0, message, hint));
     }
 
     /** Records a setting that is valid but probably unintended. The setting's name is put before the message. */
-    void warning(String message, String hint, String... path) {
-        warnings.add(setting(0, message, hint, path));
+    void addWarning(String message, String hint, String... path) {
+        warnings.add(namedProblem(0, message, hint, path));
     }
 
-    List<InvalidSettingsException.Setting> warnings() {
+    List<InvalidSettingsException.Problem> warnings() {
         return List.copyOf(warnings);
     }
 
-    private static InvalidSettingsException.Setting setting(
+    private static InvalidSettingsException.Problem namedProblem(
             int offset, @Nullable String message, String hint, String... path) {
-        return new InvalidSettingsException.Setting(
+        return new InvalidSettingsException.Problem(
                 List.of(path), offset, "'" + path[path.length - 1] + "' " + message, hint);
     }
 
-    void requireNoFaults() {
-        if (!faults.isEmpty()) {
-            throw new InvalidSettingsException(faults);
+    void throwIfInvalid() {
+        if (!errors.isEmpty()) {
+            throw new InvalidSettingsException(errors);
         }
     }
 
     private static long millis(String text) {
-        Matcher span = DURATION.matcher(text);
-        if (!span.matches()) {
+        Matcher matcher = DURATION.matcher(text);
+        if (!matcher.matches()) {
             throw new InvalidTextException(0, "is not a length of time", "as in: 500ms, 10s, 5m, 8h or 1d");
         }
-        ChronoUnit unit = switch (span.group(2)) {
+        ChronoUnit unit = switch (matcher.group(2)) {
             case "ms" -> ChronoUnit.MILLIS;
             case "s" -> ChronoUnit.SECONDS;
             case "m" -> ChronoUnit.MINUTES;
             case "h" -> ChronoUnit.HOURS;
             default -> ChronoUnit.DAYS;
         };
-        return Long.parseLong(span.group(1)) * unit.getDuration().toMillis();
+        return Long.parseLong(matcher.group(1)) * unit.getDuration().toMillis();
     }
 }

@@ -35,13 +35,13 @@ public final class RuleState {
     public static final int MAX_ENTRIES = 10_000;
 
     /** For how many days of uptime AION keeps a state that no rule uses. */
-    public static final int KEPT_DAYS = 7;
+    public static final int UNUSED_RETENTION_DAYS = 7;
 
     /**
      * The maximum total size of all entries. Limiting their number is not enough, because an alarm stores a whole
      * kanban for each {@code by} value.
      */
-    static final long MAX_SIZE = 16L * 1024 * 1024;
+    static final long MAX_BYTES = 16L * 1024 * 1024;
 
     private record Timer(long due, String name) {}
 
@@ -49,18 +49,18 @@ public final class RuleState {
     private final NavigableSet<Timer> timers =
             new TreeSet<>(Comparator.comparingLong(Timer::due).thenComparing(Timer::name));
     /** The names of the evictable entries, least recently written first. */
-    private final Set<String> evictable = new LinkedHashSet<>();
+    private final Set<String> evictableNames = new LinkedHashSet<>();
 
     /** How many open windows end at each time. */
-    private final NavigableMap<Long, Integer> windowEnds = new TreeMap<>();
+    private final NavigableMap<Long, Integer> windowCountByEnd = new TreeMap<>();
 
     /**
      * Maps a lag in seconds, rounded up, to the number of series with open windows that have this lag. The lag is how
      * far the event time of a series is behind the caller's clock.
      */
-    private final Map<Long, Integer> lags = new HashMap<>();
+    private final Map<Long, Integer> seriesCountByLag = new HashMap<>();
 
-    private long size;
+    private long totalBytes;
 
     /** Applies the state changes of a step. */
     public void apply(Step step) {
@@ -72,30 +72,30 @@ public final class RuleState {
     public void put(String name, StateEntry entry) {
         remove(name);
         entries.put(name, entry);
-        size += Metadata.size(entry.value());
+        totalBytes += Metadata.estimateSize(entry.value());
         if (wakeTime(entry) != StateEntry.NEVER) {
             timers.add(new Timer(wakeTime(entry), name));
         }
-        WindowEntry.forEachEnd(entry.value(), end -> windowEnds.merge(end, 1, Integer::sum));
-        WindowEntry.lagSeconds(entry).ifPresent(lag -> lags.merge(lag, 1, Integer::sum));
+        WindowEntry.forEachEnd(entry.value(), end -> windowCountByEnd.merge(end, 1, Integer::sum));
+        WindowEntry.lagSeconds(entry).ifPresent(lag -> seriesCountByLag.merge(lag, 1, Integer::sum));
         if (entry.evictable()) {
-            evictable.add(name);
+            evictableNames.add(name);
         }
     }
 
     /** Returns the time of the earliest timer, or {@link StateEntry#NEVER}. */
-    public long nextTime() {
+    public long nextDueTime() {
         return timers.isEmpty() ? StateEntry.NEVER : timers.first().due();
     }
 
-    /** Returns the name of the entry that is due at {@link #nextTime()}, which must exist. */
-    public String nextName() {
+    /** Returns the name of the entry that is due at {@link #nextDueTime()}, which must exist. */
+    public String nextDueName() {
         return timers.first().name();
     }
 
     /** Returns a view of the end times of the open windows, for {@link UpstreamWindows}. */
     public NavigableSet<Long> windowEnds() {
-        return Collections.unmodifiableNavigableSet(windowEnds.navigableKeySet());
+        return Collections.unmodifiableNavigableSet(windowCountByEnd.navigableKeySet());
     }
 
     /**
@@ -107,7 +107,7 @@ public final class RuleState {
      */
     public NavigableSet<Long> possibleWindowEnds(long now) {
         NavigableSet<Long> ends = new TreeSet<>(windowEnds());
-        lags.keySet().forEach(lag -> ends.add((Math.floorDiv(now, 1_000) - lag) * 1_000 + 1));
+        seriesCountByLag.keySet().forEach(lag -> ends.add((Math.floorDiv(now, 1_000) - lag) * 1_000 + 1));
         return ends;
     }
 
@@ -117,13 +117,13 @@ public final class RuleState {
     }
 
     /** Returns the number of entries that can't be evicted. */
-    int pinnedEntries() {
-        return entries.size() - evictable.size();
+    int unevictableCount() {
+        return entries.size() - evictableNames.size();
     }
 
     /** Returns whether the state is small enough to keep many due windows open while they wait for an upstream rule. */
-    boolean hasSpareRoom() {
-        return size < MAX_SIZE / 8;
+    boolean hasSpareCapacity() {
+        return totalBytes < MAX_BYTES / 8;
     }
 
     /** Returns the value of an entry, or an empty map if it does not exist. */
@@ -133,7 +133,7 @@ public final class RuleState {
     }
 
     /** Returns when an entry is due, or {@link StateEntry#NEVER} if it does not exist. */
-    long due(String name) {
+    long dueTime(String name) {
         StateEntry entry = entries.get(name);
         return entry == null ? StateEntry.NEVER : entry.due();
     }
@@ -144,47 +144,47 @@ public final class RuleState {
      * @throws RuleRefusalException if evicting entries is not enough
      */
     Step withEvictions(Step step) {
-        int count = entries.size();
-        long total = size;
+        int newCount = entries.size();
+        long newBytes = totalBytes;
         for (String name : step.removed()) {
-            count -= entries.containsKey(name) ? 1 : 0;
-            total -= Metadata.size(value(name));
+            newCount -= entries.containsKey(name) ? 1 : 0;
+            newBytes -= Metadata.estimateSize(value(name));
         }
         for (Map.Entry<String, StateEntry> entry : step.written().entrySet()) {
-            count += entries.containsKey(entry.getKey()) ? 0 : 1;
-            total += Metadata.size(entry.getValue().value()) - Metadata.size(value(entry.getKey()));
+            newCount += entries.containsKey(entry.getKey()) ? 0 : 1;
+            newBytes += Metadata.estimateSize(entry.getValue().value()) - Metadata.estimateSize(value(entry.getKey()));
         }
-        Set<String> evicted = new HashSet<>(step.removed());
-        for (String other : evictable) {
-            if (count <= MAX_ENTRIES && total <= MAX_SIZE) {
+        Set<String> removedNames = new HashSet<>(step.removed());
+        for (String candidate : evictableNames) {
+            if (newCount <= MAX_ENTRIES && newBytes <= MAX_BYTES) {
                 break;
             }
-            if (!step.written().containsKey(other) && evicted.add(other)) {
-                count--;
-                total -= Metadata.size(value(other));
+            if (!step.written().containsKey(candidate) && removedNames.add(candidate)) {
+                newCount--;
+                newBytes -= Metadata.estimateSize(value(candidate));
             }
         }
         // A change of the window length gives each series a second entry, so the state may already exceed the limit. In
         // that case, refuse only further growth.
-        if (count > Math.max(MAX_ENTRIES, entries.size())) {
+        if (newCount > Math.max(MAX_ENTRIES, entries.size())) {
             throw new RuleRefusalException(
                     "the rule follows " + MAX_ENTRIES + " values of 'by' already, which is its limit;"
                             + " choose a field with fewer values, or give a compute or an alarm 'forgetAfter'."
                             + " With 'limits', divide the file among several alarms");
         }
-        if (total > MAX_SIZE) {
-            throw new RuleRefusalException("the rule would have to remember more than " + (MAX_SIZE >> 20)
+        if (newBytes > MAX_BYTES) {
+            throw new RuleRefusalException("the rule would have to remember more than " + (MAX_BYTES >> 20)
                     + " MiB; send it smaller kanban, or fewer values of 'by'");
         }
-        return new Step(step.outputs(), step.written(), evicted);
+        return new Step(step.outputs(), step.written(), removedNames);
     }
 
     /** Returns a step that transforms the value of each entry and keeps its timer. An empty value removes the entry. */
-    Step rewrite(BiFunction<String, Map<String, @Nullable Object>, Map<String, @Nullable Object>> change) {
+    Step planRewrite(BiFunction<String, Map<String, @Nullable Object>, Map<String, @Nullable Object>> transform) {
         Map<String, StateEntry> written = new HashMap<>();
         Set<String> removed = new HashSet<>();
         entries.forEach((name, entry) -> {
-            Map<String, @Nullable Object> value = change.apply(name, entry.value());
+            Map<String, @Nullable Object> value = transform.apply(name, entry.value());
             if (value.isEmpty()) {
                 removed.add(name);
             } else if (!value.equals(entry.value())) {
@@ -195,7 +195,7 @@ public final class RuleState {
     }
 
     /** Returns a step that sets one key in an existing entry and keeps its timer. */
-    Step update(String name, String key, @Nullable Object value) {
+    Step planUpdate(String name, String key, @Nullable Object value) {
         StateEntry entry = Objects.requireNonNull(entries.get(name));
         return new Step(
                 List.of(),
@@ -206,13 +206,13 @@ public final class RuleState {
     private void remove(String name) {
         StateEntry old = entries.remove(name);
         if (old != null) {
-            size -= Metadata.size(old.value());
+            totalBytes -= Metadata.estimateSize(old.value());
             timers.remove(new Timer(wakeTime(old), name));
             WindowEntry.forEachEnd(
-                    old.value(), end -> windowEnds.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
+                    old.value(), end -> windowCountByEnd.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
             WindowEntry.lagSeconds(old)
-                    .ifPresent(lag -> lags.computeIfPresent(lag, (_, count) -> count == 1 ? null : count - 1));
-            evictable.remove(name);
+                    .ifPresent(lag -> seriesCountByLag.computeIfPresent(lag, (_, count) -> count == 1 ? null : count - 1));
+            evictableNames.remove(name);
         }
     }
 

@@ -21,33 +21,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScheduleRule implements Rule {
 
-    private static final String NAME = "schedule";
+    private static final String ENTRY_NAME = "schedule";
     /** The state key for the scheduled time of the last kanban. */
-    private static final String PREVIOUS = "previous";
+    private static final String PREVIOUS_KEY = "previous";
     /** The state key for the time of the last kanban before the clock was set back. */
-    private static final String BEFORE_JUMP = "beforeJump";
+    private static final String BEFORE_JUMP_KEY = "beforeJump";
 
     /**
-     * The default {@link #wait} if the schedule triggers a database query. A {@code window} rule emits its result 2 s
+     * The default {@link #delayMillis} if the schedule triggers a database query. A {@code window} rule emits its result 2 s
      * after the window's end, and the query should find that result stored.
      */
-    private static final long WAIT_BEFORE_QUERY = 5_000;
+    private static final long QUERY_DELAY_MILLIS = 5_000;
 
     /** If the clock is set back by at most this much, the rule remembers its last kanban and does not send it twice. */
-    private static final long MAX_REPEATED = Duration.ofDays(1).toMillis();
+    private static final long MAX_SETBACK_MILLIS = Duration.ofDays(1).toMillis();
 
     private final Cron cron;
     private final ZoneId zone;
     /** The time between a scheduled time and the sending of its kanban. */
-    private final long wait;
+    private final long delayMillis;
     /** The cron expression and time zone, which are stored in the state to detect a change. */
     private final String signature;
 
     ScheduleRule(RuleSettings settings) {
         // The fallback never runs, because an invalid expression makes the rule's creation fail.
-        cron = settings.parsed(Cron::new, "cron").orElseGet(() -> new Cron("0 0 * * *"));
-        zone = settings.parsed(ScheduleRule::zone, "timeZone").orElse(settings.context.zone());
-        wait = settings.millis("wait", settings.context.beforeQuery() ? WAIT_BEFORE_QUERY : 0);
+        cron = settings.parse(Cron::new, "cron").orElseGet(() -> new Cron("0 0 * * *"));
+        zone = settings.parse(ScheduleRule::parseZone, "timeZone").orElse(settings.context.zone());
+        delayMillis = settings.millis("wait", settings.context.beforeQuery() ? QUERY_DELAY_MILLIS : 0);
         signature = settings.text("cron") + " " + zone;
     }
 
@@ -57,22 +57,22 @@ final class ScheduleRule implements Rule {
      */
     @Override
     public Step start(RuleState state, long now) {
-        Map<String, @Nullable Object> value = new HashMap<>(state.value(NAME));
-        boolean unchanged = signature.equals(value.get("cron"));
-        long next = cron.next(unchanged ? now - wait : now, zone);
+        Map<String, @Nullable Object> stored = new HashMap<>(state.value(ENTRY_NAME));
+        boolean settingsUnchanged = signature.equals(stored.get("cron"));
+        long nextScheduled = cron.next(settingsUnchanged ? now - delayMillis : now, zone);
         // Keep the stored timer unless it is later than the next scheduled time, which means that the clock was set
         // back.
-        if (unchanged && state.nextTime() <= next + wait) {
+        if (settingsUnchanged && state.nextDueTime() <= nextScheduled + delayMillis) {
             return Step.NONE;
         }
-        value.putIfAbsent(PREVIOUS, cron.latest(now, zone));
-        long previous = Metadata.getLong(value, PREVIOUS);
+        stored.putIfAbsent(PREVIOUS_KEY, cron.latest(now, zone));
+        long previous = Metadata.getLong(stored, PREVIOUS_KEY);
         // If the clock was set back, remember the time of the last kanban, unless that time came from a clock that had
         // lost its date, as after a power cut.
         if (previous > now && !SourceClock.isUnset(previous)) {
-            value.put(BEFORE_JUMP, previous);
+            stored.put(BEFORE_JUMP_KEY, previous);
         }
-        return step(List.of(), value, next);
+        return stepWithTimer(List.of(), stored, nextScheduled);
     }
 
     @Override
@@ -84,40 +84,40 @@ final class ScheduleRule implements Rule {
     /** Emits one kanban for the latest scheduled time, even if several have been missed. */
     @Override
     public Step wake(RuleState state, String name, long now) {
-        Map<String, @Nullable Object> value = new HashMap<>(state.value(NAME));
-        long time = cron.latest(now - wait, zone);
-        long previous = Metadata.getLong(value, PREVIOUS);
-        long beforeJump = Metadata.getLong(value, BEFORE_JUMP, previous);
-        value.put(PREVIOUS, time);
+        Map<String, @Nullable Object> stored = new HashMap<>(state.value(ENTRY_NAME));
+        long scheduledTime = cron.latest(now - delayMillis, zone);
+        long previous = Metadata.getLong(stored, PREVIOUS_KEY);
+        long beforeJump = Metadata.getLong(stored, BEFORE_JUMP_KEY, previous);
+        stored.put(PREVIOUS_KEY, scheduledTime);
         // This time has already fired, before the clock was set back.
-        if (time == previous || time == beforeJump) {
-            return step(List.of(), value, cron.next(time, zone));
+        if (scheduledTime == previous || scheduledTime == beforeJump) {
+            return stepWithTimer(List.of(), stored, cron.next(scheduledTime, zone));
         }
         // The reported period starts at the last kanban with a valid, earlier time, or else at the previous scheduled
         // time.
-        long from = LongStream.of(previous, beforeJump)
-                .filter(sent -> sent < time && !SourceClock.isUnset(sent))
+        long periodStart = LongStream.of(previous, beforeJump)
+                .filter(sentTime -> sentTime < scheduledTime && !SourceClock.isUnset(sentTime))
                 .max()
-                .orElseGet(() -> cron.latest(time - 1, zone));
+                .orElseGet(() -> cron.latest(scheduledTime - 1, zone));
         // If the time before the jump lies far in the future, it came from a wrong clock. Forget it, so that the rule
         // fires normally when that time really comes.
-        if (!SourceClock.isUnset(time) && beforeJump - time > MAX_REPEATED) {
-            value.remove(BEFORE_JUMP);
+        if (!SourceClock.isUnset(scheduledTime) && beforeJump - scheduledTime > MAX_SETBACK_MILLIS) {
+            stored.remove(BEFORE_JUMP_KEY);
         }
-        Map<String, @Nullable Object> metadata = Metadata.with(Map.of(), "schedule.time", Times.text(time));
-        metadata = Metadata.with(metadata, "schedule.previous", Times.text(from));
-        return step(
-                List.of(Output.of(Kanban.empty(), Kanban.DEFAULT_KEY, metadata, time)), value, cron.next(time, zone));
+        Map<String, @Nullable Object> metadata = Metadata.with(Map.of(), "schedule.time", RuleTimeFormat.format(scheduledTime));
+        metadata = Metadata.with(metadata, "schedule.previous", RuleTimeFormat.format(periodStart));
+        return stepWithTimer(
+                List.of(RuleOutput.of(Kanban.empty(), Kanban.DEFAULT_KEY, metadata, scheduledTime)), stored, cron.next(scheduledTime, zone));
     }
 
-    private Step step(List<Output> outputs, Map<String, @Nullable Object> value, long next) {
+    private Step stepWithTimer(List<RuleOutput> outputs, Map<String, @Nullable Object> stored, long nextScheduled) {
         return new Step(
                 outputs,
-                Map.of(NAME, new StateEntry(Metadata.with(value, "cron", signature), next + wait, false)),
+                Map.of(ENTRY_NAME, new StateEntry(Metadata.with(stored, "cron", signature), nextScheduled + delayMillis, false)),
                 Set.of());
     }
 
-    private static ZoneId zone(String name) {
+    private static ZoneId parseZone(String name) {
         try {
             return ZoneId.of(name);
         } catch (DateTimeException e) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * machine that writes the {@code time} field. All times are epoch milliseconds.
  *
  * <p>The rule creates one object per kanban from the series' state entry. After the checks, the rule stores
- * {@link #value()} in that entry for the next kanban.
+ * {@link #stateToStore()} in that entry for the next kanban.
  */
 final class SourceClock {
 
@@ -20,71 +20,71 @@ final class SourceClock {
     static final String KEY = "clock";
 
     /** How far kanban may be out of order without counting as late. Some reordering is normal with several senders. */
-    static final long MAX_REORDER = 1_000;
+    static final long MAX_REORDER_MILLIS = 1_000;
 
     /** Times before 2002 come from an unset clock. A clock without a battery starts in 1970, 1980, 2000 or 2001. */
-    private static final long MIN_VALID = Instant.parse("2002-01-01T00:00:00Z").toEpochMilli();
+    private static final long MIN_VALID_TIME = Instant.parse("2002-01-01T00:00:00Z").toEpochMilli();
     /**
      * How far ahead a time must be to count as lying in the future. A wrong time zone causes an error of at least half
      * an hour.
      */
-    private static final long FAR_AHEAD = Duration.ofMinutes(25).toMillis();
+    private static final long FUTURE_THRESHOLD_MILLIS = Duration.ofMinutes(25).toMillis();
     /** How long late kanban must keep pace with the device's clock to count as live. A backlog would arrive faster. */
     private static final long MIN_PACE_MILLIS = 5_000;
 
-    private final Map<String, @Nullable Object> before;
-    private final Map<String, @Nullable Object> value = new HashMap<>();
+    private final Map<String, @Nullable Object> previousState;
+    private final Map<String, @Nullable Object> newState = new HashMap<>();
 
     SourceClock(Map<String, @Nullable Object> entry) {
-        before = Metadata.object(entry.get(KEY));
+        previousState = Metadata.asObject(entry.get(KEY));
     }
 
     /** Returns whether the time comes from a clock that has not been set since it lost power. */
     static boolean isUnset(long time) {
-        return time < MIN_VALID;
+        return time < MIN_VALID_TIME;
     }
 
     /**
      * Returns whether the source's clock has just jumped ahead. That is so if this kanban is far ahead of both the
-     * device's clock and its series, and the previous kanban was not. Records in {@link #value()} whether this kanban
+     * device's clock and its series, and the previous kanban was not. Records in {@link #stateToStore()} whether this kanban
      * is ahead of the device's clock.
      *
-     * @param latest the newest time in the series, or {@link Long#MIN_VALUE} if there is none
+     * @param latestEventTime the newest time in the series, or {@link Long#MIN_VALUE} if there is none
      */
-    boolean jumpedAhead(long eventTime, long latest, RuleInput input) {
-        if (eventTime - FAR_AHEAD <= Math.min(input.time(), input.arrived())) {
+    boolean detectJumpAhead(long eventTime, long latestEventTime, RuleInput input) {
+        if (eventTime - FUTURE_THRESHOLD_MILLIS <= Math.min(input.time(), input.arrivedAt())) {
             return false;
         }
-        value.put("ahead", true);
-        return !before.containsKey("ahead") && latest != Long.MIN_VALUE && eventTime - FAR_AHEAD > latest;
+        newState.put("ahead", true);
+        return !previousState.containsKey("ahead") && latestEventTime != Long.MIN_VALUE && eventTime - FUTURE_THRESHOLD_MILLIS > latestEventTime;
     }
 
     /**
      * Returns whether a kanban that seems late is in fact live, because a clock was set back. If not, records the
-     * kanban's lag in {@link #value()}.
+     * kanban's lag in {@link #stateToStore()}.
      *
-     * @param reached the event time to which the series has already advanced
+     * @param seriesTime the event time to which the series has already advanced
      */
-    boolean wasSetBack(long eventTime, long reached, RuleInput input) {
+    boolean detectSetBack(long eventTime, long seriesTime, RuleInput input) {
         // The series is ahead of the device's clock, and this kanban is closer to it: the earlier times were wrong.
-        if (Math.abs(eventTime - input.arrived()) < reached - input.arrived()) {
+        if (Math.abs(eventTime - input.arrivedAt()) < seriesTime - input.arrivedAt()) {
             return true;
         }
-        long lag = input.arrived() - eventTime;
-        long firstLag = Metadata.getLong(before, "lag", lag);
-        long lateFor = input.arrived() - Metadata.getLong(before, "lateSince", input.arrived());
+        long lag = input.arrivedAt() - eventTime;
+        long firstLag = Metadata.getLong(previousState, "lag", lag);
+        long lateForMillis = input.arrivedAt() - Metadata.getLong(previousState, "lateSince", input.arrivedAt());
         // A live source keeps a constant lag. Allow 5 % of drift.
-        boolean keepsPace = Math.abs(lag - firstLag) <= MAX_REORDER + lateFor / 20;
-        if (keepsPace && lateFor >= MIN_PACE_MILLIS) {
+        boolean keepsPace = Math.abs(lag - firstLag) <= MAX_REORDER_MILLIS + lateForMillis / 20;
+        if (keepsPace && lateForMillis >= MIN_PACE_MILLIS) {
             return true;
         }
-        value.put("lag", keepsPace ? firstLag : lag);
-        value.put("lateSince", input.arrived() - (keepsPace ? lateFor : 0));
+        newState.put("lag", keepsPace ? firstLag : lag);
+        newState.put("lateSince", input.arrivedAt() - (keepsPace ? lateForMillis : 0));
         return false;
     }
 
     /** Returns the state to store after a kanban, which is empty while the clock is correct. */
-    Map<String, @Nullable Object> value() {
-        return value;
+    Map<String, @Nullable Object> stateToStore() {
+        return newState;
     }
 }

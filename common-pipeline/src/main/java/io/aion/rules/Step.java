@@ -14,16 +14,16 @@ import java.util.Set;
  * @param written the new or replaced state entries, by name
  * @param removed the names of the entries to remove
  */
-public record Step(List<Output> outputs, Map<String, StateEntry> written, Set<String> removed) {
+public record Step(List<RuleOutput> outputs, Map<String, StateEntry> written, Set<String> removed) {
 
     static final Step NONE = new Step(List.of(), Map.of(), Set.of());
 
-    /** Returns an empty, mutable step into which {@link #add} merges other steps. */
+    /** Returns an empty, mutable step into which {@link #merge} merges other steps. */
     static Step mutable() {
         return new Step(new ArrayList<>(), new HashMap<>(), new HashSet<>());
     }
 
-    void add(Step other) {
+    void merge(Step other) {
         outputs.addAll(other.outputs);
         written.keySet().removeAll(other.removed);
         written.putAll(other.written);

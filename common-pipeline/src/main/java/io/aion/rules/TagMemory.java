@@ -22,45 +22,45 @@ final class TagMemory {
     /** When each tag last arrived. Empty if values never go stale. */
     final Map<String, @Nullable Object> arrivalTimes = new HashMap<>();
 
-    private final LastReading before;
+    private final LastReading previous;
     private final Map<String, @Nullable Object> values;
     private final Map<String, @Nullable Object> faults;
-    private final long arrived;
-    private final long maxAge;
+    private final long arrivedAt;
+    private final long maxAgeMillis;
     /** Whether the reading has all tags, so that a missing tag must not be filled in from memory. */
-    private final boolean full;
+    private final boolean isFullReading;
 
     /**
      * Creates the memory for one reading.
      *
      * @param values the fields of the reading
      * @param faults the quality problems that the connector reported, by tag
-     * @param maxAge the milliseconds after which a tag's value is stale; 0 for never
+     * @param maxAgeMillis the milliseconds after which a tag's value is stale; 0 for never
      */
     TagMemory(
-            LastReading before,
+            LastReading previous,
             Map<String, @Nullable Object> values,
             Map<String, @Nullable Object> faults,
-            long arrived,
-            long maxAge) {
-        this.before = before;
+            long arrivedAt,
+            long maxAgeMillis) {
+        this.previous = previous;
         this.values = values;
         this.faults = faults;
-        this.arrived = arrived;
-        full = PartialReadings.isFull(values);
+        this.arrivedAt = arrivedAt;
+        isFullReading = PartialReadings.isFull(values);
         // Only tags that arrive separately, as over MQTT, can go stale. In a reading from a machine connector, an
         // omitted tag is merely unchanged.
-        this.maxAge = full || MachineId.isReading(values) ? 0 : maxAge;
+        this.maxAgeMillis = isFullReading || MachineId.isReading(values) ? 0 : maxAgeMillis;
     }
 
     /** Records whether the tag has arrived, and returns whether its last value is stale. */
-    boolean recordArrival(TagPath path, boolean present) {
-        if (maxAge == 0) {
+    boolean recordArrival(TagPath path, boolean isPresent) {
+        if (maxAgeMillis == 0) {
             return false;
         }
-        long time = present ? arrived : Metadata.getLong(before.times(), path.tag(), arrived);
+        long time = isPresent ? arrivedAt : Metadata.getLong(previous.arrivalTimes(), path.tag(), arrivedAt);
         arrivalTimes.put(path.tag(), time);
-        return Math.abs(arrived - time) > maxAge;
+        return Math.abs(arrivedAt - time) > maxAgeMillis;
     }
 
     /**
@@ -68,14 +68,14 @@ final class TagMemory {
      * {@link Limit.Unknown}, or null if there is none.
      */
     @Nullable
-    Object latest(TagPath path) {
+    Object updateValue(TagPath path) {
         Object value = path.valueIn(values);
-        boolean tooOld = recordArrival(path, value != null);
+        boolean isStale = recordArrival(path, value != null);
         if (value == null) {
-            value = full || tooOld ? null : before.held().get(path.tag());
+            value = isFullReading || isStale ? null : previous.lastValues().get(path.tag());
         } else if (path.faultIn(faults) instanceof Object fault) {
             value = AlarmSettings.truncate(fault.toString());
-        } else if (Double.isNaN(Limit.number(value))) {
+        } else if (Double.isNaN(Limit.toDouble(value))) {
             value = value instanceof Limit.Unknown(String reason) ? reason : "it is not a number";
         }
         lastValues.put(path.tag(), value);
@@ -86,21 +86,21 @@ final class TagMemory {
      * Returns a limit with the bounds that apply now. The bounds are infinite while the limit's condition is not met,
      * and NaN if they are unknown.
      */
-    Limit resolve(Limit row) {
-        LimitTerms terms = row.terms();
-        double low = number(terms.lowTag(), row.low());
-        double high = number(terms.highTag(), row.high());
+    Limit resolve(Limit limit) {
+        LimitTerms terms = limit.terms();
+        double low = numericValue(terms.lowTag(), limit.low());
+        double high = numericValue(terms.highTag(), limit.high());
         // 0 is false, and any other number is true. A row without a condition always applies.
-        double condition = number(terms.condition(), 1);
+        double condition = numericValue(terms.condition(), 1);
         if (Double.isNaN(condition)) {
-            return row.withBounds(Double.NaN, Double.NaN);
+            return limit.withBounds(Double.NaN, Double.NaN);
         }
         return (condition == 0) == terms.negated()
-                ? row.withBounds(low, high)
-                : row.withBounds(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
+                ? limit.withBounds(low, high)
+                : limit.withBounds(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
     }
 
-    private double number(@Nullable TagPath path, double fallback) {
-        return path == null ? fallback : Limit.number(latest(path));
+    private double numericValue(@Nullable TagPath path, double fallback) {
+        return path == null ? fallback : Limit.toDouble(updateValue(path));
     }
 }

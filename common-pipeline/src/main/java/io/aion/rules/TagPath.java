@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TagPath(String tag, String field, @Nullable TagPath word, int bit, boolean mayBeIndex) {
 
-    private static final Pattern BIT = Pattern.compile("(?i)(.*[^ ,])(\\.|\\.%?x|/|[ .,]+bit ?)([0-9]{1,5})");
+    private static final Pattern BIT_SELECTOR = Pattern.compile("(?i)(.*[^ ,])(\\.|\\.%?x|/|[ .,]+bit ?)([0-9]{1,5})");
 
     /**
      * The width of each word in an array. As in Siemens WinCC, bits are numbered across the array, so bit 17 is bit 1
@@ -28,44 +28,44 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
      */
     private static final int WORD_BITS = 16;
 
-    private static final Limit.Unknown NO_BIT = new Limit.Unknown("its word has no such bit");
+    private static final Limit.Unknown NO_SUCH_BIT = new Limit.Unknown("its word has no such bit");
 
     /** Parses the name of a tag. */
     public static TagPath of(String tag) {
-        Matcher bit = BIT.matcher(tag);
-        return bit.matches()
+        Matcher matcher = BIT_SELECTOR.matcher(tag);
+        return matcher.matches()
                 ? new TagPath(
                         tag,
                         Limit.fieldOf(tag),
-                        of(bit.group(1).intern()),
-                        Integer.parseInt(bit.group(3)),
-                        bit.group(2).equals("."))
+                        of(matcher.group(1).intern()),
+                        Integer.parseInt(matcher.group(3)),
+                        matcher.group(2).equals("."))
                 : new TagPath(tag, Limit.fieldOf(tag), null, 0, false);
     }
 
-    /** Returns the tag's value, {@link Limit#NULL} if that value is null, or null if the reading lacks the tag. */
+    /** Returns the tag's value, {@link Limit#NULL_VALUE} if that value is null, or null if the reading lacks the tag. */
     @Nullable
     Object valueIn(Map<String, @Nullable Object> metadata) {
         if (metadata.containsKey(field)) {
-            return Objects.requireNonNullElse(metadata.get(field), Limit.NULL);
+            return Objects.requireNonNullElse(metadata.get(field), Limit.NULL_VALUE);
         }
-        if (word != null && bit < Long.SIZE && metadata.get(word.field) instanceof Long bits) {
-            return (bits >> bit & 1) == 1; // the usual case, which runs for each bit of each reading
+        if (word != null && bit < Long.SIZE && metadata.get(word.field) instanceof Long wordValue) {
+            return (wordValue >> bit & 1) == 1; // the usual case, which runs for each bit of each reading
         }
-        Object container = word == null ? null : word.valueIn(metadata);
-        if (container == null || container instanceof Map || (mayBeIndex && container instanceof List)) {
+        Object wordContent = word == null ? null : word.valueIn(metadata);
+        if (wordContent == null || wordContent instanceof Map || (mayBeIndex && wordContent instanceof List)) {
             // The name selects no bit, or its word is absent, an object or an indexed list. Read the name as a nested
             // path.
-            return follow(metadata);
+            return readNestedPath(metadata);
         }
-        if (container instanceof List<?> list) {
+        if (wordContent instanceof List<?> list) {
             // A list holds either integers (words) or one boolean for each bit. If the first element is a number, skip
             // the slower search for a boolean.
-            boolean words = list.isEmpty() || list.getFirst() instanceof Number;
-            int width = !words && (list.contains(true) || list.contains(false)) ? 1 : WORD_BITS;
-            return bit / width < list.size() ? bitOf(list.get(bit / width), bit % width, WORD_BITS) : NO_BIT;
+            boolean holdsWords = list.isEmpty() || list.getFirst() instanceof Number;
+            int bitsPerElement = !holdsWords && (list.contains(true) || list.contains(false)) ? 1 : WORD_BITS;
+            return bit / bitsPerElement < list.size() ? bitOf(list.get(bit / bitsPerElement), bit % bitsPerElement, WORD_BITS) : NO_SUCH_BIT;
         }
-        return bitOf(container, bit, Long.SIZE);
+        return bitOf(wordContent, bit, Long.SIZE);
     }
 
     /** Returns the quality problem that the connector reported for the tag, or null. */
@@ -76,24 +76,24 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
     }
 
     /**
-     * Returns one bit of a number as a boolean, or {@link #NO_BIT} if the number is not an exact integer of this width.
-     * Returns any other value unchanged, and null as {@link Limit#NULL}.
+     * Returns one bit of a number as a boolean, or {@link #NO_SUCH_BIT} if the number is not an exact integer of this width.
+     * Returns any other value unchanged, and null as {@link Limit#NULL_VALUE}.
      */
-    private static Object bitOf(@Nullable Object container, int bit, int width) {
-        if (!(container instanceof Number number)) {
-            return Objects.requireNonNullElse(container, Limit.NULL);
+    private static Object bitOf(@Nullable Object wordContent, int bit, int width) {
+        if (!(wordContent instanceof Number number)) {
+            return Objects.requireNonNullElse(wordContent, Limit.NULL_VALUE);
         }
         long bits = number.longValue();
         // A double represents integers exactly only up to 2^53.
-        boolean exact = !(number instanceof Double real) || (real == bits && Math.abs(real) <= 0x1p53);
-        boolean fits = width == Long.SIZE || Math.abs(bits) >> width == 0;
-        return exact && fits && bit < width ? (Object) ((bits >> bit & 1) == 1) : NO_BIT;
+        boolean isExactInteger = !(number instanceof Double floating) || (floating == bits && Math.abs(floating) <= 0x1p53);
+        boolean fitsWidth = width == Long.SIZE || Math.abs(bits) >> width == 0;
+        return isExactInteger && fitsWidth && bit < width ? (Object) ((bits >> bit & 1) == 1) : NO_SUCH_BIT;
     }
 
     /**
      * Reads the tag as a nested path such as {@code motor.speed}. If {@code motor} is null, the tag counts as null too.
      */
-    private @Nullable Object follow(Map<String, @Nullable Object> metadata) {
+    private @Nullable Object readNestedPath(Map<String, @Nullable Object> metadata) {
         // A field name has no dots, so a tag that equals it and has no index is not a nested path.
         if (field.equals(tag) && tag.indexOf('[') < 0) {
             return null;
@@ -103,12 +103,12 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
             end++;
         }
         // Check the first segment before following the path, which is slow. In a partial reading, most tags are absent.
-        String first = tag.substring(0, end);
-        if (!metadata.containsKey(first) && !metadata.containsKey(tag)) {
+        String firstSegment = tag.substring(0, end);
+        if (!metadata.containsKey(firstSegment) && !metadata.containsKey(tag)) {
             return null;
         }
         return Metadata.has(metadata, tag)
-                ? Objects.requireNonNullElse(Metadata.get(metadata, tag), Limit.NULL)
-                : metadata.get(first) == null ? Limit.NULL : null;
+                ? Objects.requireNonNullElse(Metadata.get(metadata, tag), Limit.NULL_VALUE)
+                : metadata.get(firstSegment) == null ? Limit.NULL_VALUE : null;
     }
 }

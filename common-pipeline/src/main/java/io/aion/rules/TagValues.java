@@ -26,27 +26,27 @@ public final class TagValues {
     private TagValues() {}
 
     /**
-     * Returns the event time in epoch milliseconds: the {@linkplain #measuredAt measurement time} if there is one, or
+     * Returns the event time in epoch milliseconds: the {@linkplain #measurementTime measurement time} if there is one, or
      * else the start of the flow.
      *
-     * @param flow the flow's ID, which normally encodes its start time
+     * @param flowId the flow's ID, which normally encodes its start time
      * @param fallback the result if the ID encodes no time
      */
-    public static long eventTime(Map<String, @Nullable Object> metadata, String flow, long fallback) {
-        return measuredAt(metadata) instanceof Long time
+    public static long eventTime(Map<String, @Nullable Object> metadata, String flowId, long fallback) {
+        return measurementTime(metadata) instanceof Long time
                 ? time
-                : KanbanId.timestampMillis(flow).orElse(fallback);
+                : KanbanId.timestampMillis(flowId).orElse(fallback);
     }
 
     /**
      * Returns the measurement time of a value from a machine's history, or of the value behind an alarm. Returns null
      * for a live value.
      */
-    static @Nullable Long measuredAt(Map<String, @Nullable Object> metadata) {
-        Map<String, @Nullable Object> info = MachineId.info(metadata);
+    static @Nullable Long measurementTime(Map<String, @Nullable Object> metadata) {
+        Map<String, @Nullable Object> info = MachineId.machineInfo(metadata);
         Object time = Boolean.TRUE.equals(info.get("history"))
                 ? info.get("time")
-                : Metadata.object(metadata.get("alarm")).get("measured");
+                : Metadata.asObject(metadata.get("alarm")).get("measured");
         try {
             return time instanceof String text ? Instant.parse(text).toEpochMilli() : null;
         } catch (DateTimeException | ArithmeticException e) {
@@ -56,7 +56,7 @@ public final class TagValues {
 
     /** Returns whether a field is the user's data, and not one that AION adds. */
     public static boolean isTag(String path) {
-        return !PartialReadings.tag(path.replace("\"", "")).matches("machine|aionPage|aion-.*");
+        return !PartialReadings.rootField(path.replace("\"", "")).matches("machine|aionPage|aion-.*");
     }
 
     /**
@@ -72,14 +72,14 @@ public final class TagValues {
 
     /** Returns whether the kanban has a field or a bit at the path, even if its value is null. */
     public static boolean has(Map<String, @Nullable Object> metadata, String path) {
-        return Metadata.has(metadata, path) || bit(metadata, path) != null;
+        return Metadata.has(metadata, path) || readBit(metadata, path) != null;
     }
 
     /** Returns the value at a path; null if there is none. */
-    public static @Nullable Object at(Map<String, @Nullable Object> metadata, String path) {
+    public static @Nullable Object valueAt(Map<String, @Nullable Object> metadata, String path) {
         return Metadata.has(metadata, path)
                 ? Metadata.get(metadata, path)
-                : bit(metadata, path) instanceof Boolean set ? set : null;
+                : readBit(metadata, path) instanceof Boolean isSet ? isSet : null;
     }
 
     /**
@@ -94,7 +94,7 @@ public final class TagValues {
      * Reads a path that selects a bit, such as {@code faults.3} or {@code faults bit 3} (see {@link TagPath}). Returns
      * null for any other path, or if the word is missing.
      */
-    private static @Nullable Object bit(Map<String, @Nullable Object> metadata, String path) {
+    private static @Nullable Object readBit(Map<String, @Nullable Object> metadata, String path) {
         // Rule out most paths cheaply before parsing: a bit selector has a separator and ends with a digit.
         if (path.isEmpty()
                 || !Character.isDigit(path.charAt(path.length() - 1))
@@ -114,23 +114,23 @@ public final class TagValues {
      * and {@code machine.unit} are derived from the {@link MachineId}, and any other field gives an empty string.
      */
     public static String groupName(Map<String, @Nullable Object> metadata, String by, String sender) {
-        if (at(metadata, by) instanceof Object value) {
-            return Metadata.text(value);
+        if (valueAt(metadata, by) instanceof Object value) {
+            return Metadata.toText(value);
         }
-        String machine = MachineId.ofAny(metadata, sender);
-        return by.equals(Limits.MACHINE) ? machine : by.equals(MachineId.UNIT) ? MachineId.unit(machine) : "";
+        String machine = MachineId.ofMachineOrDevice(metadata, sender);
+        return by.equals(LimitTable.MACHINE_FIELD) ? machine : by.equals(MachineId.UNIT_FIELD) ? MachineId.unitOf(machine) : "";
     }
 
     /** Returns a limit for each plain comparison in a condition such as {@code bar > 180 or bar < 20}. */
-    public static List<Limit> comparedIn(String condition) {
+    public static List<Limit> limitsInCondition(String condition) {
         return Stream.of(condition.split("\\s(and|or)\\s"))
                 .map(COMPARISON::matcher)
                 .filter(Matcher::matches)
-                .map(found -> {
-                    BigDecimal limit = new BigDecimal(found.group(3));
-                    boolean upper = found.group(2).equals(">");
+                .map(match -> {
+                    BigDecimal limit = new BigDecimal(match.group(3));
+                    boolean isUpperLimit = match.group(2).equals(">");
                     return Limit.of(
-                            found.group(1), upper ? null : limit, upper ? limit : null, BigDecimal.ZERO, 0, "", "");
+                            match.group(1), isUpperLimit ? null : limit, isUpperLimit ? limit : null, BigDecimal.ZERO, 0, "", "");
                 })
                 .toList();
     }

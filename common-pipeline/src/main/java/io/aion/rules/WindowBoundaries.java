@@ -15,34 +15,34 @@ sealed interface WindowBoundaries {
     long end(long time);
 
     /** Returns statistics on the window lengths. For a cron expression, they are sampled over a few days. */
-    LongSummaryStatistics lengths();
+    LongSummaryStatistics lengthStatistics();
 
     /** Windows of a fixed length, aligned to the epoch in UTC. */
-    record Every(long length) implements WindowBoundaries {
+    record FixedLength(long lengthMillis) implements WindowBoundaries {
         @Override
         public long start(long time) {
-            return Math.floorDiv(time, length) * length;
+            return Math.floorDiv(time, lengthMillis) * lengthMillis;
         }
 
         @Override
         public long end(long time) {
-            return start(time) + length;
+            return start(time) + lengthMillis;
         }
 
         @Override
-        public LongSummaryStatistics lengths() {
-            return LongStream.of(length).summaryStatistics();
+        public LongSummaryStatistics lengthStatistics() {
+            return LongStream.of(lengthMillis).summaryStatistics();
         }
     }
 
     /** Windows between consecutive times of a cron expression. */
-    record ByCron(Cron cron, ZoneId zone) implements WindowBoundaries {
-        private static final long HOUR = 3_600_000;
+    record CronBased(Cron cron, ZoneId zone) implements WindowBoundaries {
+        private static final long HOUR_MILLIS = 3_600_000;
         /**
          * The start of the nine days over which window lengths are sampled. In these days, daylight saving time ends in
          * Europe and North America, which produces the longest windows.
          */
-        private static final long SAMPLE = Instant.parse("2026-10-24T00:00:00Z").toEpochMilli();
+        private static final long SAMPLE_START = Instant.parse("2026-10-24T00:00:00Z").toEpochMilli();
 
         @Override
         public long start(long time) {
@@ -55,10 +55,10 @@ sealed interface WindowBoundaries {
         }
 
         @Override
-        public LongSummaryStatistics lengths() {
+        public LongSummaryStatistics lengthStatistics() {
             // Advance by at least an hour, so that short windows do not cause thousands of samples.
             return LongStream.iterate(
-                            SAMPLE, time -> time < SAMPLE + 9 * 24 * HOUR, time -> Math.max(end(time), time + HOUR))
+                            SAMPLE_START, time -> time < SAMPLE_START + 9 * 24 * HOUR_MILLIS, time -> Math.max(end(time), time + HOUR_MILLIS))
                     .map(time -> end(time) - start(time))
                     .summaryStatistics();
         }

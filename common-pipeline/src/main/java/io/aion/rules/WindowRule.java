@@ -24,16 +24,16 @@ final class WindowRule implements Rule {
      * The name prefix of a separate series for the kanban that are older than a series' first window. Such kanban occur
      * when a data logger's files arrive newest first.
      */
-    static final String EARLIER = "earlier\n";
+    static final String EARLIER_PREFIX = "earlier\n";
 
     /**
-     * The maximum number of such earlier series for one value of {@code by}. Each repeats the prefix {@link #EARLIER}
+     * The maximum number of such earlier series for one value of {@code by}. Each repeats the prefix {@link #EARLIER_PREFIX}
      * once more.
      */
-    private static final int MAX_EARLIER = 31;
+    private static final int MAX_EARLIER_SERIES = 31;
 
     private final WindowSettings settings;
-    private final Series series;
+    private final SeriesGrouping series;
 
     private final UpstreamWindows upstream;
 
@@ -54,17 +54,17 @@ final class WindowRule implements Rule {
 
     @Override
     public Step start(RuleState state, long now) {
-        return new WindowStart(settings, state, now).step();
+        return new WindowStateMigration(settings, state, now).migrate();
     }
 
     @Override
-    public boolean sends(String key) {
-        return settings.soFar > 0 && key.equals(WindowSettings.SO_FAR);
+    public boolean canSendKey(String key) {
+        return settings.interimIntervalMillis > 0 && key.equals(WindowSettings.INTERIM_KEY);
     }
 
     @Override
-    public long maxDelay() {
-        return settings.spans.lengths().getMax();
+    public long maxDelayMillis() {
+        return settings.boundaries.lengthStatistics().getMax();
     }
 
     @Override
@@ -74,45 +74,45 @@ final class WindowRule implements Rule {
         // An operator's command is not aggregated. "Forget" removes the matching series, and other commands have no
         // effect.
         if (action.isPresent()) {
-            return state.rewrite(
-                    (_, entry) -> action.get().forgets(Metadata.object(entry.get("by"))) ? Map.of() : entry);
+            return state.planRewrite(
+                    (_, entry) -> action.get().forgets(Metadata.asObject(entry.get("by"))) ? Map.of() : entry);
         }
-        return add(state, settings.prefix + series.name(series.group(input.metadata())), input, now);
+        return addToSeries(state, settings.entryPrefix + series.entryName(series.groupIn(input.metadata())), input, now);
     }
 
     @Override
     public Optional<String> mixingAlert(long now) {
-        return settings.origins.report(now);
+        return settings.mixingDetector.currentAlert(now);
     }
 
     @Override
     public Step wake(RuleState state, String name, long now) {
         WindowStep step = new WindowStep(settings, upstream, state, name);
         // Count the next timer from when this one was due, so that a late caller causes no drift.
-        long due = state.due(name);
+        long due = state.dueTime(name);
         // Skip to the present if catching up would emit too many empty windows or interim results.
-        long skipped = step.isLongGap(now - due) ? now - due : 0;
-        step.advance(step.windows.wakeAt + skipped);
-        if (step.waits()) {
+        long skippedMillis = step.isLongGap(now - due) ? now - due : 0;
+        step.advance(step.windows.wakeAt + skippedMillis);
+        if (step.isWaitingForUpstream()) {
             // A window waits for an upstream rule. Skip to the present, since checking each second until now would give
             // the same answer.
-            skipped = now - due;
-            step.advance(step.windows.wakeAt + skipped);
+            skippedMillis = now - due;
+            step.advance(step.windows.wakeAt + skippedMillis);
         }
-        long reached = step.windows.wakeAt + skipped;
-        return new Step(step.outputs, Map.of(name, step.entry(reached, due + skipped)), Set.of());
+        long reachedEventTime = step.windows.wakeAt + skippedMillis;
+        return new Step(step.outputs, Map.of(name, step.toStateEntry(reachedEventTime, due + skippedMillis)), Set.of());
     }
 
     @Override
-    public Step erase(RuleState state, Erasure erasure) {
-        return state.rewrite((_, entry) -> {
-            WindowEntry windows = new WindowEntry(entry, settings.wait);
-            if (!windows.group.isEmpty() && erasure.covers(Metadata.nested(windows.group), windows.latest)) {
+    public Step erase(RuleState state, ErasureFilter erasure) {
+        return state.planRewrite((_, entry) -> {
+            WindowEntry windows = new WindowEntry(entry, settings.waitMillis);
+            if (!windows.group.isEmpty() && erasure.matches(Metadata.nest(windows.group), windows.latestEventTime)) {
                 return Map.of();
             }
             windows.erase(erasure);
             // If nothing was erased, return the stored entry itself, so that it is not rewritten.
-            return windows.value().equals(new WindowEntry(entry, settings.wait).value()) ? entry : windows.value();
+            return windows.toStoredValue().equals(new WindowEntry(entry, settings.waitMillis).toStoredValue()) ? entry : windows.toStoredValue();
         });
     }
 
@@ -120,64 +120,64 @@ final class WindowRule implements Rule {
      * Adds a kanban to its series, and emits the windows that are due by its time. Rejects a kanban that is late or in
      * the future.
      */
-    private Step add(RuleState state, String name, RuleInput input, long now) {
-        WindowStep step = new WindowStep(settings, upstream, state, name);
+    private Step addToSeries(RuleState state, String entryName, RuleInput input, long now) {
+        WindowStep step = new WindowStep(settings, upstream, state, entryName);
         WindowEntry windows = step.windows;
-        SourceClock clock = new SourceClock(state.value(name));
-        long time = series.eventTime(input, windows.latest);
-        if (clock.jumpedAhead(time, windows.latest, input)) {
+        SourceClock clock = new SourceClock(state.value(entryName));
+        long time = series.eventTime(input, windows.latestEventTime);
+        if (clock.detectJumpAhead(time, windows.latestEventTime, input)) {
             throw new RuleRefusalException(
-                    "its time, " + Times.text(time)
+                    "its time, " + RuleTimeFormat.format(time)
                             + ", is in the future; check the clock and the time zone of its source",
-                    state.update(name, SourceClock.KEY, clock.value()));
+                    state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));
         }
-        boolean late = time < windows.closedUntil;
+        boolean isLate = time < windows.closedUntil;
         // An old time has three possible causes. The source's clock was set back. Or the time comes from the kanban's
         // own field and precedes the first window, so the kanban goes to a separate, earlier series. Or the kanban is
         // late.
-        if ((late || time + SourceClock.MAX_REORDER < windows.latest)
-                && clock.wasSetBack(time, Math.max(windows.latest, windows.closedUntil), input)) {
-            time = afterSetBack(step, time, state.due(name) - now);
+        if ((isLate || time + SourceClock.MAX_REORDER_MILLIS < windows.latestEventTime)
+                && clock.detectSetBack(time, Math.max(windows.latestEventTime, windows.closedUntil), input)) {
+            time = handleSetBack(step, time, state.dueTime(entryName) - now);
         } else if (time < windows.closedFrom
                 && !series.time().isEmpty()
-                && !name.startsWith(EARLIER.repeat(MAX_EARLIER))) {
-            return add(state, EARLIER + name, input, now);
-        } else if (late) {
+                && !entryName.startsWith(EARLIER_PREFIX.repeat(MAX_EARLIER_SERIES))) {
+            return addToSeries(state, EARLIER_PREFIX + entryName, input, now);
+        } else if (isLate) {
             throw new RuleRefusalException(
-                    "it is late: its time is " + Times.text(time) + ", and the windows until "
-                            + Times.text(windows.closedUntil) + " are closed. A longer 'wait' keeps them open",
-                    state.update(name, SourceClock.KEY, clock.value()));
+                    "it is late: its time is " + RuleTimeFormat.format(time) + ", and the windows until "
+                            + RuleTimeFormat.format(windows.closedUntil) + " are closed. A longer 'wait' keeps them open",
+                    state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));
         }
-        windows.group = new HashMap<>(series.group(input.metadata()));
-        Map<String, @Nullable Object> info = MachineId.info(input.metadata());
+        windows.group = new HashMap<>(series.groupIn(input.metadata()));
+        Map<String, @Nullable Object> machineInfo = MachineId.machineInfo(input.metadata());
         // Add the connector's name to the outputs if nothing else identifies the machine. That is so if the rule groups
         // by unit (one of a connector's devices), or if its only machine has no name.
-        if (info.get("source") instanceof String source
-                && (series.by().equals(MachineId.UNIT)
-                        || !(settings.sources.several() || info.containsKey("name") || info.containsKey("unit")))) {
-            windows.group.put(MachineId.SOURCE, source);
+        if (machineInfo.get("source") instanceof String source
+                && (series.by().equals(MachineId.UNIT_FIELD)
+                        || !(settings.sources.several() || machineInfo.containsKey("name") || machineInfo.containsKey("unit")))) {
+            windows.group.put(MachineId.SOURCE_FIELD, source);
         }
-        windows.clock = clock.value();
+        windows.clockState = clock.stateToStore();
         step.advance(time);
         try {
-            windows.add(PartialReadings.withMinor(input.metadata()), time, settings);
+            windows.add(PartialReadings.withMinorChanges(input.metadata()), time, settings);
         } catch (RuleRefusalException e) {
             // With a deadband, a tag that a reading omits keeps its previous (held) value. This reading is refused, so
             // clear those values. They would otherwise stay in use, even for a tag that is no longer read.
-            boolean holds = PartialReadings.usesDeadband(input.metadata())
-                    && !state.value(name).isEmpty();
-            throw holds ? new RuleRefusalException(e.reason(), state.update(name, "held", Map.of())) : e;
+            boolean hasHeldValues = PartialReadings.usesDeadband(input.metadata())
+                    && !state.value(entryName).isEmpty();
+            throw hasHeldValues ? new RuleRefusalException(e.reason(), state.planUpdate(entryName, "held", Map.of())) : e;
         }
         // Watch for values of different machines being mixed. This applies only without 'by', so the series needs no
         // name.
-        settings.origins.record("", settings.aggregated, input);
+        settings.mixingDetector.record("", settings.aggregatedFields, input);
         // Held values expire after the sender's maximum gap; 0 means never. This applies only to real readings, which
         // have machine.time, because a test may send one kanban for a whole hour.
-        windows.maxGap = info.containsKey("time") ? settings.sources.maxGaps().getOrDefault(input.sender(), 0L) : 0;
+        windows.maxGapMillis = machineInfo.containsKey("time") ? settings.sources.maxGaps().getOrDefault(input.sender(), 0L) : 0;
         // The kanban may have opened a window that is already over.
-        step.advance(windows.latest);
+        step.advance(windows.latestEventTime);
         step.recheckNow();
-        return state.withEvictions(new Step(step.outputs, Map.of(name, step.entry(windows.latest, now)), Set.of()));
+        return state.withEvictions(new Step(step.outputs, Map.of(entryName, step.toStateEntry(windows.latestEventTime, now)), Set.of()));
     }
 
     /**
@@ -185,24 +185,24 @@ final class WindowRule implements Rule {
      * kanban. It avoids reopening a closed window if possible, because a second output for the same span would
      * overwrite the first in a database table.
      *
-     * @param dueIn the time until the timer of the series is due
+     * @param dueInMillis the time until the timer of the series is due
      */
-    private long afterSetBack(WindowStep step, long time, long dueIn) {
+    private long handleSetBack(WindowStep step, long time, long dueInMillis) {
         WindowEntry windows = step.windows;
-        if (SourceClock.isUnset(time) && !SourceClock.isUnset(windows.latest) && !windows.open.isEmpty()) {
+        if (SourceClock.isUnset(time) && !SourceClock.isUnset(windows.latestEventTime) && !windows.openWindows.isEmpty()) {
             // The source has lost its time, as after a power cut. Continue at the time that the series' timer has
             // reached.
-            long continued = Math.max(windows.latest, windows.wakeAt - dueIn);
-            if (windows.at(continued).isPresent()) {
-                return continued;
+            long continuedTime = Math.max(windows.latestEventTime, windows.wakeAt - dueInMillis);
+            if (windows.windowAt(continuedTime).isPresent()) {
+                return continuedTime;
             }
         }
         // If the clock went back only into the window that has just closed, count the kanban in the next one.
-        boolean justClosed = time < windows.closedUntil
-                && settings.spans.end(time) == windows.closedUntil
-                && windows.latest < settings.spans.end(windows.closedUntil);
-        long counted = justClosed ? windows.closedUntil : time;
-        step.setBack(counted);
-        return counted;
+        boolean isInLastClosedWindow = time < windows.closedUntil
+                && settings.boundaries.end(time) == windows.closedUntil
+                && windows.latestEventTime < settings.boundaries.end(windows.closedUntil);
+        long effectiveTime = isInLastClosedWindow ? windows.closedUntil : time;
+        step.setBack(effectiveTime);
+        return effectiveTime;
     }
 }

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Advances the event time of one series (one value of {@code by}) of a {@code window} rule. The constructor loads the
- * series, {@link #advance} collects the due results in {@link #outputs}, and {@link #entry} returns the state to store.
+ * series, {@link #advance} collects the due results in {@link #outputs}, and {@link #toStateEntry} returns the state to store.
  * The outputs are the same whether a timer or a later kanban reveals that the time has passed.
  *
  * <p>If another window rule feeds this one, a due window waits for that upstream rule's pending results.
  *
  * <em>Event time</em> is the time that comes from the kanban, in epoch milliseconds. A window is due
- * {@link WindowSettings#wait} after its end, which leaves time for late kanban. An <em>interim result</em> reports a
- * window that is still open. A field's value lasts until the next kanban, and {@link WindowEntry#holdUntil} adds that
+ * {@link WindowSettings#waitMillis} after its end, which leaves time for late kanban. An <em>interim result</em> reports a
+ * window that is still open. A field's value lasts until the next kanban, and {@link WindowEntry#addHeldTimeUntil} adds that
  * duration to the open windows.
  */
 final class WindowStep {
@@ -27,90 +27,90 @@ final class WindowStep {
      * The maximum number of empty windows that are emitted for one gap between kanban: about a day of one-minute
      * windows. A clock that jumps by years would produce millions.
      */
-    private static final int MAX_EMPTY = 1_500;
+    private static final int MAX_EMPTY_WINDOWS = 1_500;
     /** The maximum number of interim results per gap, since only the newest matter. */
-    private static final int MAX_SO_FAR = 100;
+    private static final int MAX_INTERIM_RESULTS = 100;
 
     /**
      * The maximum number of windows that wait for upstream rules, since each kanban rewrites all open windows of its
      * series.
      */
-    private static final int MAX_WAITING = 200;
+    private static final int MAX_WAITING_WINDOWS = 200;
 
     /**
      * The lag beyond which an upstream series is ignored. Such a series must have a wrong clock, and waiting for it
      * would block all others.
      */
-    private static final long MAX_LAG = 3_600_000;
+    private static final long MAX_LAG_MILLIS = 3_600_000;
 
     /** The interval at which a waiting window checks the upstream rules again. */
-    private static final long RECHECK_MILLIS = 1_000;
+    private static final long RECHECK_INTERVAL_MILLIS = 1_000;
 
     final WindowEntry windows;
-    final List<Output> outputs = new ArrayList<>(0);
+    final List<RuleOutput> outputs = new ArrayList<>(0);
     private final WindowSettings settings;
-    private final boolean emitEmpty;
+    private final boolean emitsEmptyWindows;
     /** The interval of interim results, or 0 for none. */
-    private final long soFar;
+    private final long interimIntervalMillis;
 
     private final UpstreamWindows upstream;
-    private final int maxWaiting;
+    private final int maxWaitingWindows;
 
     /**
      * The event time of the next check while the first window is due but waits for an upstream rule; otherwise
      * {@link Long#MIN_VALUE}.
      */
-    private long notBefore = Long.MIN_VALUE;
+    private long recheckTime = Long.MIN_VALUE;
 
-    WindowStep(WindowSettings settings, UpstreamWindows upstream, RuleState state, String name) {
+    WindowStep(WindowSettings settings, UpstreamWindows upstream, RuleState state, String entryName) {
         this.upstream = upstream;
         // Waiting windows enlarge the rule's state, so allow only few if it is already large.
-        maxWaiting = state.hasSpareRoom() ? MAX_WAITING : 2;
+        maxWaitingWindows = state.hasSpareCapacity() ? MAX_WAITING_WINDOWS : 2;
         this.settings = settings;
-        windows = new WindowEntry(state.value(name), settings.wait);
+        windows = new WindowEntry(state.value(entryName), settings.waitMillis);
         // An entry from earlier settings only closes its open windows.
-        boolean current = settings.isCurrent(name);
-        emitEmpty = current && settings.emitEmpty;
-        soFar = current ? settings.soFar : 0;
+        boolean isCurrent = settings.isCurrent(entryName);
+        emitsEmptyWindows = isCurrent && settings.emitsEmptyWindows;
+        interimIntervalMillis = isCurrent ? settings.interimIntervalMillis : 0;
     }
 
     /** Returns whether a gap of this length would produce too many empty windows or interim results. */
     boolean isLongGap(long millis) {
-        return hasTooManyEmpty(millis) || (soFar > 0 && millis / soFar > MAX_SO_FAR);
+        return hasTooManyEmpty(millis) || (interimIntervalMillis > 0 && millis / interimIntervalMillis > MAX_INTERIM_RESULTS);
     }
 
     /** Emits everything that is due up to the given event time. */
     void advance(long time) {
-        if (emitEmpty && !windows.open.isEmpty()) {
+        if (emitsEmptyWindows && !windows.openWindows.isEmpty()) {
             // Open the empty windows up to this time. If there would be too many, skip to the window that contains it.
-            if (hasTooManyEmpty(time - windows.last().end())) {
-                windows.openAt(time, settings.spans);
+            if (hasTooManyEmpty(time - windows.lastWindow().end())) {
+                windows.getOrOpenWindow(time, settings.boundaries);
             }
-            while (windows.last().end() <= time) {
-                windows.openAt(windows.last().end(), settings.spans);
+            while (windows.lastWindow().end() <= time) {
+                windows.getOrOpenWindow(windows.lastWindow().end(), settings.boundaries);
             }
         }
-        if (soFar > 0 && !windows.open.isEmpty()) {
+        if (interimIntervalMillis > 0 && !windows.openWindows.isEmpty()) {
             // After a long gap, skip all but the newest interim results.
-            windows.holdUntil(Math.min(time - MAX_SO_FAR * soFar, windows.last().end()), settings);
+            windows.addHeldTimeUntil(Math.min(time - MAX_INTERIM_RESULTS * interimIntervalMillis, windows.lastWindow().end()), settings);
         }
-        while (Math.min(nextClose(), nextSoFar()) <= time) {
+        while (Math.min(nextCloseTime(), nextInterimTime()) <= time) {
             // Handle the earlier event: the close of the first window, or the next interim result.
-            long tick = nextSoFar();
-            if (nextClose() <= tick && awaitsUpstream(windows.first())) {
-                notBefore = time + RECHECK_MILLIS;
-            } else if (nextClose() <= tick) {
-                closeFirst();
+            long interimTime = nextInterimTime();
+            if (nextCloseTime() <= interimTime && awaitsUpstream(windows.firstWindow())) {
+                recheckTime = time + RECHECK_INTERVAL_MILLIS;
+            } else if (nextCloseTime() <= interimTime) {
+                closeFirstWindow();
             } else {
-                windows.holdUntil(tick, settings);
-                windows.at(tick).filter(window -> window.start() < tick).ifPresent(window -> send(window, tick));
+                windows.addHeldTimeUntil(interimTime, settings);
+                windows.windowAt(interimTime).filter(window -> window.start() < interimTime).ifPresent(window -> emit(window, interimTime));
             }
         }
     }
 
     /** Returns whether a due window is waiting for an upstream rule. */
-    boolean waits() {
-        return notBefore != Long.MIN_VALUE;
+    boolean isWaitingForUpstream() {
+        return recheckTime != Long.MIN_VALUE;
     }
 
     /**
@@ -118,7 +118,7 @@ final class WindowStep {
      * check forever.
      */
     void recheckNow() {
-        notBefore = Long.MIN_VALUE;
+        recheckTime = Long.MIN_VALUE;
     }
 
     /**
@@ -127,66 +127,66 @@ final class WindowStep {
      * in a window that was already emitted.
      */
     void setBack(long time) {
-        boolean sentBefore = time < windows.closedUntil;
-        long keptUntil = sentBefore ? time : settings.spans.end(time);
-        Map<Long, WindowEntry.Window> ahead = windows.open.tailMap(keptUntil, false);
-        ahead.values().forEach(window -> send(window, window.end()));
-        ahead.clear();
-        if (sentBefore) {
+        boolean isInClosedWindow = time < windows.closedUntil;
+        long latestKeptStart = isInClosedWindow ? time : settings.boundaries.end(time);
+        Map<Long, WindowEntry.Window> laterWindows = windows.openWindows.tailMap(latestKeptStart, false);
+        laterWindows.values().forEach(window -> emit(window, window.end()));
+        laterWindows.clear();
+        if (isInClosedWindow) {
             windows.closedUntil = Long.MIN_VALUE;
             windows.closedFrom = Long.MIN_VALUE;
         }
-        windows.latest = time;
+        windows.latestEventTime = time;
         windows.heldUntil = time;
     }
 
     /**
      * Returns the state entry with its next timer.
      *
-     * @param reached the event time that the series has reached
+     * @param reachedEventTime the event time that the series has reached
      */
-    StateEntry entry(long reached, long now) {
-        if (windows.open.isEmpty()) {
-            return new StateEntry(windows.value(), StateEntry.NEVER, true);
+    StateEntry toStateEntry(long reachedEventTime, long now) {
+        if (windows.openWindows.isEmpty()) {
+            return new StateEntry(windows.toStoredValue(), StateEntry.NEVER, true);
         }
         windows.wakeAt = Math.min(
-                Math.min(nextClose(), nextSoFar()), emitEmpty ? windows.last().end() : StateEntry.NEVER);
-        return new StateEntry(windows.value(), now + windows.wakeAt - reached, false);
+                Math.min(nextCloseTime(), nextInterimTime()), emitsEmptyWindows ? windows.lastWindow().end() : StateEntry.NEVER);
+        return new StateEntry(windows.toStoredValue(), now + windows.wakeAt - reachedEventTime, false);
     }
 
     private boolean hasTooManyEmpty(long millis) {
-        return emitEmpty && millis / (windows.last().end() - windows.last().start()) > MAX_EMPTY;
+        return emitsEmptyWindows && millis / (windows.lastWindow().end() - windows.lastWindow().start()) > MAX_EMPTY_WINDOWS;
     }
 
-    private long nextClose() {
-        return windows.open.isEmpty()
+    private long nextCloseTime() {
+        return windows.openWindows.isEmpty()
                 ? StateEntry.NEVER
-                : Math.max(notBefore, windows.first().end() + settings.wait);
+                : Math.max(recheckTime, windows.firstWindow().end() + settings.waitMillis);
     }
 
     private boolean awaitsUpstream(WindowEntry.Window window) {
-        return windows.open.size() <= maxWaiting
-                && upstream.hasPending(Math.max(windows.closedUntil, window.start() - MAX_LAG), window.end());
+        return windows.openWindows.size() <= maxWaitingWindows
+                && upstream.hasPending(Math.max(windows.closedUntil, window.start() - MAX_LAG_MILLIS), window.end());
     }
 
     /** Returns the event time of the next interim result, or {@link StateEntry#NEVER}. */
-    private long nextSoFar() {
-        if (soFar == 0 || windows.open.isEmpty()) {
+    private long nextInterimTime() {
+        if (interimIntervalMillis == 0 || windows.openWindows.isEmpty()) {
             return StateEntry.NEVER;
         }
-        long tick = (Math.floorDiv(windows.heldUntil, soFar) + 1) * soFar;
-        return tick < windows.last().end() ? tick : StateEntry.NEVER;
+        long interimTime = (Math.floorDiv(windows.heldUntil, interimIntervalMillis) + 1) * interimIntervalMillis;
+        return interimTime < windows.lastWindow().end() ? interimTime : StateEntry.NEVER;
     }
 
-    private void closeFirst() {
-        WindowEntry.Window window = windows.first();
-        windows.holdUntil(window.end(), settings);
-        windows.open.remove(window.start());
+    private void closeFirstWindow() {
+        WindowEntry.Window window = windows.firstWindow();
+        windows.addHeldTimeUntil(window.end(), settings);
+        windows.openWindows.remove(window.start());
         if (windows.closedUntil == Long.MIN_VALUE) {
             windows.closedFrom = window.start();
         }
         windows.closedUntil = window.end();
-        send(window, window.end());
+        emit(window, window.end());
     }
 
     /**
@@ -195,43 +195,43 @@ final class WindowStep {
      *
      * @param until the window's end, or an earlier time for an interim result
      */
-    private void send(WindowEntry.Window window, long until) {
-        boolean open = until < window.end();
+    private void emit(WindowEntry.Window window, long until) {
+        boolean isInterim = until < window.end();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("window.start", Times.text(window.start()));
-        fields.put("window.end", Times.text(window.end()));
-        if (settings.dated) {
+        fields.put("window.start", RuleTimeFormat.format(window.start()));
+        fields.put("window.end", RuleTimeFormat.format(window.end()));
+        if (settings.includesDay) {
             fields.put(
                     "window.day",
                     LocalDate.ofInstant(Instant.ofEpochMilli(window.start()), settings.zone)
                             .toString());
-            fields.put("window.seconds", Decimals.seconds(until - window.start()));
+            fields.put("window.seconds", Decimals.toSeconds(until - window.start()));
         }
-        if (settings.soFar > 0) {
-            fields.put("window.open", open);
+        if (settings.interimIntervalMillis > 0) {
+            fields.put("window.open", isInterim);
         }
         fields.putAll(windows.group);
-        Long emptySum = settings.emitEmpty ? 0L : null;
-        settings.fields.forEach((field, functions) -> functions.forEach(function ->
-                fields.put(field + "." + function, window.tally(field).result(function, emptySum))));
+        Long sumIfEmpty = settings.emitsEmptyWindows ? 0L : null;
+        settings.functionsByField.forEach((field, functions) -> functions.forEach(function ->
+                fields.put(field + "." + function, window.tally(field).result(function, sumIfEmpty))));
         Map<String, Object> faults = new LinkedHashMap<>();
-        settings.fields.forEach((field, functions) -> {
+        settings.functionsByField.forEach((field, functions) -> {
             if (window.tally(field).fault() instanceof Object reason) {
                 functions.forEach(function -> faults.put(field + "." + function, reason));
                 fields.put("machine.faults", faults);
             }
         });
         long length = window.end() - window.start();
-        settings.fields.keySet().stream().filter(settings::isCounter).forEach(field -> {
-            long measured = window.tally(field).increaseMillis();
+        settings.functionsByField.keySet().stream().filter(settings::isCounter).forEach(field -> {
+            long measuredMillis = window.tally(field).increaseMillis();
             // After a gap in the readings, the increase covers more than this window. If it exceeds the window by over
             // 10 %, report its real period. The increase can't be divided among the windows: it is unknown when the
             // counter rose, and the earlier windows are closed.
-            if (measured > length + length / 10) {
-                fields.put(field + ".increaseSeconds", Decimals.seconds(measured));
+            if (measuredMillis > length + length / 10) {
+                fields.put(field + ".increaseSeconds", Decimals.toSeconds(measuredMillis));
             }
         });
-        outputs.add(Output.of(
-                Kanban.empty(), open ? WindowSettings.SO_FAR : Kanban.DEFAULT_KEY, Metadata.nested(fields), until - 1));
+        outputs.add(RuleOutput.of(
+                Kanban.empty(), isInterim ? WindowSettings.INTERIM_KEY : Kanban.DEFAULT_KEY, Metadata.nest(fields), until - 1));
     }
 }

@@ -12,25 +12,25 @@ public final class Amounts {
                     ? "has no unit"
                     : text.matches("[0-9.]+ ?[kKMGT]i?[bB]") ? "is not a size: write the unit without B" : "");
 
-    private static final List<String> DECIMAL = List.of("k", "M", "G", "T", "P", "E");
-    private static final List<String> BINARY = List.of("Ki", "Mi", "Gi", "Ti", "Pi", "Ei");
+    private static final List<String> DECIMAL_SUFFIXES = List.of("k", "M", "G", "T", "P", "E");
+    private static final List<String> BINARY_SUFFIXES = List.of("Ki", "Mi", "Gi", "Ti", "Pi", "Ei");
 
     private Amounts() {}
 
     /** Converts a valid {@link #SIZE} to bytes. As in Kubernetes, {@code G} is decimal and {@code Gi} is binary. */
-    public static long bytes(String size) {
+    public static long toBytes(String size) {
         // A size may write kilo as 'k' or 'K', but a Kubernetes quantity must use 'k' and 'Ki'.
-        return quantity(size.replace('K', 'k').replace("ki", "Ki")).longValue();
+        return parseQuantity(size.replace('K', 'k').replace("ki", "Ki")).longValue();
     }
 
     /** Parses a Kubernetes quantity that has already been validated. */
-    public static BigDecimal quantity(String text) {
-        for (int i = 0; i < DECIMAL.size(); i++) {
-            if (text.endsWith(BINARY.get(i))) {
+    public static BigDecimal parseQuantity(String text) {
+        for (int i = 0; i < DECIMAL_SUFFIXES.size(); i++) {
+            if (text.endsWith(BINARY_SUFFIXES.get(i))) {
                 return new BigDecimal(text.substring(0, text.length() - 2))
                         .multiply(BigDecimal.valueOf(1024).pow(i + 1));
             }
-            if (text.endsWith(DECIMAL.get(i))) {
+            if (text.endsWith(DECIMAL_SUFFIXES.get(i))) {
                 return new BigDecimal(text.substring(0, text.length() - 1)).scaleByPowerOfTen(3 * (i + 1));
             }
         }

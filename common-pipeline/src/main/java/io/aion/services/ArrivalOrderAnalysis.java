@@ -31,8 +31,8 @@ final class ArrivalOrderAnalysis {
             List<Microservice> senders = service.has(Trait.SOURCE) ? List.of() : senders(file, service);
             // Windows and alarms emit outputs with past times. A newer kanban, such as one that an operator sends
             // further downstream, can overtake them. Kanban from several senders can also overtake each other.
-            boolean delays = service.isWindow() || service.has(Trait.RAISES_ALARMS);
-            order = delays || senders.size() > 1 ? ArrivalOrder.MERGED : order;
+            boolean emitsPastTimes = service.isWindow() || service.has(Trait.RAISES_ALARMS);
+            order = emitsPastTimes || senders.size() > 1 ? ArrivalOrder.MERGED : order;
             // A window emits in time order regardless of its input, so the search ends there.
             if (!service.isWindow()) {
                 senders.stream().filter(sender -> !upstream.contains(sender)).forEach(upstream::add);

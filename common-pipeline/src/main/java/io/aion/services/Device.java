@@ -31,7 +31,7 @@ public record Device(
         String publicKey) {
 
     /** The default port on which AION accepts kanban from other devices. */
-    public static final int AION_PORT = 11_012;
+    public static final int DEFAULT_AION_PORT = 11_012;
 
     public Device {
         allow = List.copyOf(allow);
@@ -46,7 +46,7 @@ public record Device(
     }
 
     /** Returns whether a name is a pattern for a group of workers, such as {@code cell-*}. */
-    public static boolean isGroup(String target) {
-        return target.contains("*");
+    public static boolean isGroup(String name) {
+        return name.contains("*");
     }
 }

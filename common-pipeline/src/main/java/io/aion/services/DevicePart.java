@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public record DevicePart(String text, ServicesFile file, List<Fault> errors) {
 
-    private static final String HEADER = "# This file comes from the master: ";
+    private static final String HEADER_PREFIX = "# This file comes from the master: ";
 
     public DevicePart {
         errors = List.copyOf(errors);
@@ -22,15 +22,15 @@ public record DevicePart(String text, ServicesFile file, List<Fault> errors) {
 
     /** Returns the comment lines that start a generated file and name its master. */
     public static String header(String master) {
-        return HEADER + master + "\n# Change services.yml there. The master replaces what is changed here.\n";
+        return HEADER_PREFIX + master + "\n# Change services.yml there. The master replaces what is changed here.\n";
     }
 
     /** Returns the name of the master that generated the text, or empty for any other file. */
     public static Optional<String> masterOf(String text) {
         return text.lines()
                 .limit(1)
-                .filter(line -> line.startsWith(HEADER))
-                .map(line -> line.substring(HEADER.length()))
+                .filter(line -> line.startsWith(HEADER_PREFIX))
+                .map(line -> line.substring(HEADER_PREFIX.length()))
                 .findFirst();
     }
 

@@ -103,7 +103,7 @@ public record Microservice(
     }
 
     /** Returns the name of the built-in connector that it runs, or empty if it has its own program or is a rule. */
-    public Optional<String> readyMadeProgram() {
+    public Optional<String> builtInConnector() {
         return readyMade.filter(builtIn -> command.isEmpty() && !isRule()).map(ReadyMade::name);
     }
 
@@ -117,7 +117,7 @@ public record Microservice(
      * several machines does, and only with normal ordering and without a cycle.
      */
     public boolean sendsBatches() {
-        return readyMadeProgram().isPresent()
+        return builtInConnector().isPresent()
                 && has(Trait.REACHES_MACHINE)
                 && order == Order.NORMAL
                 && cycle.isEmpty()
@@ -128,8 +128,8 @@ public record Microservice(
      * Returns whether it accepts batches of readings. Rules and built-in connectors do, except for machine connectors.
      * Users' own programs get only single kanban.
      */
-    public boolean takesBatches() {
-        return isRule() || (readyMadeProgram().isPresent() && !has(Trait.REACHES_MACHINE));
+    public boolean acceptsBatches() {
+        return isRule() || (builtInConnector().isPresent() && !has(Trait.REACHES_MACHINE));
     }
 
     /** Returns whether it is a {@code window} rule. */
@@ -141,8 +141,8 @@ public record Microservice(
      * Returns the connection keys whose kanban are delivered only if {@code nextService} lists the key. Unlike other
      * keys, they never fall back to {@code default}.
      */
-    public Set<String> keysOnRequest() {
-        return readyMade.map(builtIn -> Rule.keysOnRequest(builtIn.name())).orElse(Set.of());
+    public Set<String> optInKeys() {
+        return readyMade.map(builtIn -> Rule.optInKeys(builtIn.name())).orElse(Set.of());
     }
 
     /**
@@ -161,15 +161,15 @@ public record Microservice(
     }
 
     /** Returns the texts in which {@code $(NAME)} is expanded: its command, environment values and settings. */
-    public Stream<String> texts() {
+    public Stream<String> expandableTexts() {
         Stream<String> settings =
-                readyMade.filter(_ -> !isRule()).stream().flatMap(builtIn -> builtIn.values().values().stream());
+                readyMade.filter(_ -> !isRule()).stream().flatMap(builtIn -> builtIn.scalarValues().values().stream());
         return Stream.concat(Stream.concat(command.stream(), env.values().stream()), settings);
     }
 
-    /** Returns whether one of its {@link #texts} refers to a variable that its own {@code env} does not set. */
+    /** Returns whether one of its {@link #expandableTexts} refers to a variable that its own {@code env} does not set. */
     public boolean refersTo(String variable) {
-        return !env.containsKey(variable) && texts().anyMatch(text -> text.contains("$(" + variable + ")"));
+        return !env.containsKey(variable) && expandableTexts().anyMatch(text -> text.contains("$(" + variable + ")"));
     }
 
     /** Returns whether it has an input queue. */

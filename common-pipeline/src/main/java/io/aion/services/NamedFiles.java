@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 
 /**
  * Finds the files and folders beside {@code services.yml} that a microservice reads. Paths are relative to
- * {@value #VARIABLE}.
+ * {@value #DIR_VARIABLE}.
  */
 public final class NamedFiles {
 
     /** The variable with the folder of {@code services.yml}. */
-    public static final String VARIABLE = "AION_SERVICES_DIR";
+    public static final String DIR_VARIABLE = "AION_SERVICES_DIR";
 
-    private static final String REFERENCE = "$(" + VARIABLE + ")";
+    private static final String DIR_REFERENCE = "$(" + DIR_VARIABLE + ")";
 
     /**
      * The settings that hold paths relative to that folder, for each ready-made (a built-in connector or rule). Machine
@@ -30,7 +30,7 @@ public final class NamedFiles {
             "alarm", List.of("limits"));
 
     /** Matches the paths that AION itself uses in that folder. */
-    private static final Pattern RESERVED = Pattern.compile("(services\\.yml|project\\.yml|revisions)(/.*)?");
+    private static final Pattern RESERVED_PATH = Pattern.compile("(services\\.yml|project\\.yml|revisions)(/.*)?");
 
     private NamedFiles() {}
 
@@ -69,11 +69,11 @@ public final class NamedFiles {
      * Returns whether the microservice's pod needs the folder of {@code services.yml} mounted. Other pods have their
      * files in their image.
      */
-    public static boolean neededInPod(Microservice service) {
+    public static boolean isMountNeeded(Microservice service) {
         return service.fromFolder()
-                || service.refersTo(VARIABLE)
-                || (service.readyMadeProgram().isPresent()
-                        && !service.env().containsKey(VARIABLE)
+                || service.refersTo(DIR_VARIABLE)
+                || (service.builtInConnector().isPresent()
+                        && !service.env().containsKey(DIR_VARIABLE)
                         && !ofSettings(service).isEmpty());
     }
 
@@ -82,19 +82,19 @@ public final class NamedFiles {
      * variables or wildcards.
      */
     public static Stream<String> normalize(String path) {
-        String clean = Arrays.stream(path.split("/"))
+        String normalized = Arrays.stream(path.split("/"))
                 .filter(name -> !name.isEmpty() && !name.equals("."))
                 .collect(Collectors.joining("/"));
-        boolean valid = clean.matches("[^$*?:\\p{C}\\p{Zl}\\p{Zp}]+") && !("/" + clean).contains("/.");
-        return valid && !path.startsWith("/") && !RESERVED.matcher(clean).matches() ? Stream.of(clean) : Stream.empty();
+        boolean isPlainPath = normalized.matches("[^$*?:\\p{C}\\p{Zl}\\p{Zp}]+") && !("/" + normalized).contains("/.");
+        return isPlainPath && !path.startsWith("/") && !RESERVED_PATH.matcher(normalized).matches() ? Stream.of(normalized) : Stream.empty();
     }
 
     private static Stream<String> settingPaths(ReadyMade readyMade) {
         Map<String, Object> settings = readyMade.settings();
         if (readyMade.name().equals("folder")
                 && settings.get("path") instanceof String path
-                && path.startsWith(REFERENCE)) {
-            return Stream.of(path.replace(REFERENCE, ".") + "/" + settings.getOrDefault("pattern", "*"));
+                && path.startsWith(DIR_REFERENCE)) {
+            return Stream.of(path.replace(DIR_REFERENCE, ".") + "/" + settings.getOrDefault("pattern", "*"));
         }
         List<String> keys = readyMade.has(Trait.REACHES_MACHINE)
                 ? List.of("read", "machines")
@@ -104,6 +104,6 @@ public final class NamedFiles {
         return Stream.concat(
                         keys.stream().map(settings::get), units.stream().map(unit -> ((Map<?, ?>) unit).get("read")))
                 .flatMap(value -> value instanceof String path ? Stream.of(path) : Stream.empty())
-                .map(path -> path.replace(REFERENCE, "."));
+                .map(path -> path.replace(DIR_REFERENCE, "."));
     }
 }

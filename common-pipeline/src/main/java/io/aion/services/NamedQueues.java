@@ -22,16 +22,16 @@ public record NamedQueues(
         String url, Optional<String> virtualHost, Map<String, List<String>> from, Map<String, List<String>> to) {
 
     /** The variable with the URL of RabbitMQ. */
-    public static final String URL = "RABBITMQ_URL";
+    public static final String URL_VARIABLE = "RABBITMQ_URL";
 
     /** The variable for RabbitMQ's host in aion-core's SAP and data platform microservices. */
-    public static final String ADDRESS = "RMQ_ADDRESS";
+    public static final String ADDRESS_VARIABLE = "RMQ_ADDRESS";
 
     /** Names the queue on which a data platform microservice receives the replies to its requests. */
-    private static final String REPLIES = "RMQ_SESSION_CONTROL_QUEUE";
+    private static final String REPLY_QUEUE_VARIABLE = "RMQ_SESSION_CONTROL_QUEUE";
 
     /** Matches the variables that name the output queues of aion-core's SAP and data platform microservices. */
-    private static final String RMQ_TO = "RMQ_QUEUE_TO(_.*)?|NESTJS_DATA_CONNECTION_REQUEST_CONTROL_MANAGER_CONSUME";
+    private static final String RMQ_OUTPUT_VARIABLES = "RMQ_QUEUE_TO(_.*)?|NESTJS_DATA_CONNECTION_REQUEST_CONTROL_MANAGER_CONSUME";
 
     public NamedQueues {
         from = OrderedMaps.copy(from);
@@ -39,20 +39,20 @@ public record NamedQueues(
     }
 
     /** Returns the queue from which the microservice takes its work, or empty if it names none. */
-    public Optional<String> origin() {
+    public Optional<String> workQueue() {
         return from.entrySet().stream()
-                .filter(variable -> !variable.getKey().equals(REPLIES))
+                .filter(variable -> !variable.getKey().equals(REPLY_QUEUE_VARIABLE))
                 .flatMap(variable -> variable.getValue().stream())
                 .findFirst();
     }
 
     /** Returns all queues that the microservice reads. */
-    public List<String> read() {
+    public List<String> inputQueues() {
         return from.values().stream().flatMap(List::stream).toList();
     }
 
     /** Returns all queues that the microservice writes. */
-    public List<String> written() {
+    public List<String> outputQueues() {
         return to.values().stream().flatMap(List::stream).toList();
     }
 
@@ -63,14 +63,14 @@ public record NamedQueues(
 
     /** Returns the queues that an environment names, if any. The environment may be expanded or not. */
     public static Optional<NamedQueues> of(Map<String, String> env) {
-        String url = env.getOrDefault(URL, "");
+        String url = env.getOrDefault(URL_VARIABLE, "");
         // aion-core's clients use QUEUE_* variables. Its SAP and data platform microservices use RMQ_* instead.
-        var from = queues(env, isSet(env, "QUEUE_ORIGIN") ? "QUEUE_ORIGIN" : "QUEUE_FROM");
-        var to = queues(env, "QUEUE_TO(_.*)?");
-        if (from.isEmpty() && to.isEmpty() && isSet(env, ADDRESS)) {
+        var from = queuesByVariable(env, isSet(env, "QUEUE_ORIGIN") ? "QUEUE_ORIGIN" : "QUEUE_FROM");
+        var to = queuesByVariable(env, "QUEUE_TO(_.*)?");
+        if (from.isEmpty() && to.isEmpty() && isSet(env, ADDRESS_VARIABLE)) {
             url = urlOfParts(env);
-            from = queues(env, "RMQ_QUEUE_FROM|" + REPLIES);
-            to = queues(env, RMQ_TO);
+            from = queuesByVariable(env, "RMQ_QUEUE_FROM|" + REPLY_QUEUE_VARIABLE);
+            to = queuesByVariable(env, RMQ_OUTPUT_VARIABLES);
         }
         return from.isEmpty() && to.isEmpty()
                 ? Optional.empty()
@@ -84,17 +84,17 @@ public record NamedQueues(
      */
     private static String urlOfParts(Map<String, String> env) {
         return "amqp://" + env.getOrDefault("RMQ_USER", "") + ":" + env.getOrDefault("RMQ_PASS", "") + "@"
-                + env.get(ADDRESS) + "/" + env.getOrDefault("RMQ_VHOST", "");
+                + env.get(ADDRESS_VARIABLE) + "/" + env.getOrDefault("RMQ_VHOST", "");
     }
 
     /**
      * Returns the queue names in each variable whose name matches the regex. Only {@code RMQ_QUEUE_TO*} may hold a
      * list.
      */
-    private static Map<String, List<String>> queues(Map<String, String> env, String variables) {
+    private static Map<String, List<String>> queuesByVariable(Map<String, String> env, String variableRegex) {
         Map<String, List<String>> queues = new LinkedHashMap<>();
         env.forEach((key, value) -> {
-            if (key.matches(variables) && !value.isEmpty()) {
+            if (key.matches(variableRegex) && !value.isEmpty()) {
                 Stream<String> names = key.startsWith("RMQ_QUEUE_TO")
                         ? Stream.of(value.split(",")).map(String::strip)
                         : Stream.of(value);
@@ -116,8 +116,8 @@ public record NamedQueues(
         try {
             URI uri = new URI(url);
             String path = uri.getPath();
-            boolean amqp = "amqp".equals(uri.getScheme()) || "amqps".equals(uri.getScheme());
-            if (!amqp || uri.getRawAuthority() == null) {
+            boolean isAmqp = "amqp".equals(uri.getScheme()) || "amqps".equals(uri.getScheme());
+            if (!isAmqp || uri.getRawAuthority() == null) {
                 return Optional.empty();
             }
             return Optional.of(path == null || path.length() <= 1 ? "/" : path.substring(1));

@@ -1,7 +1,7 @@
 package io.aion.services;
 
 import io.aion.catalog.Trait;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.Origin;
 import io.aion.rules.PartialReadings;
 import io.aion.rules.jsonata.FieldsRead;
@@ -33,28 +33,28 @@ public record OriginMixing(ServicesFile file) {
             Pattern.compile("(machine\\.(name|unit|source)|mqtt\\.[\\w.]+|camera|\\$sender)\\s*(=|$)");
 
     /** Returns the value of {@code by} that would keep the origins apart, or empty if the rule needs none. */
-    public Optional<String> missingBy(Microservice rule) {
+    public Optional<String> suggestedBy(Microservice rule) {
         SourceGraph graph = new SourceGraph(file);
-        List<Microservice> sources = graph.upstream(rule, OriginMixing::passesAll).stream()
+        List<Microservice> sources = graph.upstream(rule, OriginMixing::passesAllOrigins).stream()
                 .filter(source -> source.has(Trait.SOURCE))
                 .toList();
         if (!rule.setting("by").isEmpty() || rule.setting("combine").equals("true")) {
             // Accept the user's choice, except for 'by: machine.unit' with several connectors, whose units may have the
             // same name.
-            return Optional.of(Limits.MACHINE)
-                    .filter(_ -> rule.setting("by").equals("machine.unit") && sources.size() > 1 && shareTags(sources));
+            return Optional.of(LimitTable.MACHINE_FIELD)
+                    .filter(_ -> rule.setting("by").equals("machine.unit") && sources.size() > 1 && mayShareTags(sources));
         }
         // For each field that an upstream rule produces, that rule's 'by'.
-        Map<String, String> groups = graph.groups(rule);
-        boolean alarm = rule.has(Trait.RAISES_ALARMS);
-        List<Map<?, ?>> machines =
+        Map<String, String> groupingByField = graph.groupingByField(rule);
+        boolean isAlarm = rule.has(Trait.RAISES_ALARMS);
+        List<Map<?, ?>> machineTags =
                 sources.stream().flatMap(OriginMixing::tagsByMachine).toList();
-        for (String field : fields(rule)) {
+        for (String field : statefulFields(rule)) {
             long machinesWithField =
-                    machines.stream().filter(tags -> tags.containsKey(field)).count();
+                    machineTags.stream().filter(tags -> tags.containsKey(field)).count();
             // Skip a field that an upstream rule has already merged (its 'by' is empty). An alarm also skips a field
             // that an upstream rule has grouped.
-            if (groups.get(field) instanceof String by && (alarm || by.isEmpty())) {
+            if (groupingByField.get(field) instanceof String by && (isAlarm || by.isEmpty())) {
                 continue;
             }
             if (machinesWithField == 0 && sources.stream().anyMatch(OriginMixing::hasUnclearTopics)) {
@@ -63,30 +63,30 @@ public record OriginMixing(ServicesFile file) {
             // Count the cameras and MQTT devices. For a window, all sources send the same fields, so they add up. Other
             // rules may take each field from a different source, so only the largest source counts.
             long deviceCount = sources.stream()
-                    .mapToLong(OriginMixing::devices)
+                    .mapToLong(OriginMixing::estimateDeviceCount)
                     .reduce(0, rule.isWindow() ? Long::sum : Math::max);
-            boolean countMachines = rule.isWindow() || shareTags(sources);
+            boolean shouldCountMachines = rule.isWindow() || mayShareTags(sources);
             // Mixing needs more than one origin. Count the machines that list the field or, if none does, all origins
             // that might send it. An alarm is exempt, because it separates machines by itself.
-            if (!alarm
-                    && (machinesWithField > 0 ? machinesWithField : deviceCount + (countMachines ? machines.size() : 0))
+            if (!isAlarm
+                    && (machinesWithField > 0 ? machinesWithField : deviceCount + (shouldCountMachines ? machineTags.size() : 0))
                             > 1) {
-                return Optional.of(Limits.MACHINE);
+                return Optional.of(LimitTable.MACHINE_FIELD);
             }
         }
         return Optional.empty();
     }
 
     /** Returns whether all these sources are machines and two of them may have a tag with the same name. */
-    static boolean shareTags(List<Microservice> sources) {
-        List<Map<?, ?>> machines =
+    static boolean mayShareTags(List<Microservice> sources) {
+        List<Map<?, ?>> machineTags =
                 sources.stream().flatMap(OriginMixing::tagsByMachine).toList();
-        Set<Object> names = new HashSet<>();
-        return machines.size() > 1
+        Set<Object> seenTags = new HashSet<>();
+        return machineTags.size() > 1
                 && sources.stream().allMatch(source -> source.has(Trait.REACHES_MACHINE))
-                && machines.stream()
+                && machineTags.stream()
                         .anyMatch(tags ->
-                                tags.isEmpty() || !tags.keySet().stream().allMatch(names::add));
+                                tags.isEmpty() || !tags.keySet().stream().allMatch(seenTags::add));
     }
 
     static boolean isKind(Microservice service, String kind) {
@@ -96,7 +96,7 @@ public record OriginMixing(ServicesFile file) {
     }
 
     /** Returns the top-level fields that an expression reads, or an empty list if it is empty or invalid. */
-    static List<String> fieldsOf(String expression) {
+    static List<String> fieldsReadBy(String expression) {
         try {
             return expression.isEmpty()
                     ? List.of()
@@ -107,19 +107,19 @@ public record OriginMixing(ServicesFile file) {
     }
 
     /** Returns the fields that enter the rule's state. The empty name stands for the unknown tags of a limits file. */
-    private static List<String> fields(Microservice rule) {
+    private static List<String> statefulFields(Microservice rule) {
         if (rule.has(Trait.RAISES_ALARMS)) {
-            return rule.setting("limits").isEmpty() ? fieldsOf(rule.setting("when")) : List.of("");
+            return rule.setting("limits").isEmpty() ? fieldsReadBy(rule.setting("when")) : List.of("");
         }
-        return SourceGraph.object(rule, rule.isWindow() ? "fields" : "keep").entrySet().stream()
+        return SourceGraph.objectSetting(rule, rule.isWindow() ? "fields" : "keep").entrySet().stream()
                 // A field that is only collected into a list keeps every value, so nothing is hidden.
                 .filter(field -> !List.of("list").equals(field.getValue()))
-                .map(field -> PartialReadings.tag(field.getKey().toString()))
+                .map(field -> PartialReadings.rootField(field.getKey().toString()))
                 .toList();
     }
 
     /** Returns whether a service passes on all its origins, instead of merging them or selecting one. */
-    private static boolean passesAll(Microservice service) {
+    private static boolean passesAllOrigins(Microservice service) {
         return !(service.isWindow() && service.setting("by").isEmpty())
                 && !SELECTS_ORIGIN
                         .matcher(service.setting("where") + " " + service.setting("key"))
@@ -130,27 +130,27 @@ public record OriginMixing(ServicesFile file) {
      * Returns one map of tags for each machine that a connector polls. A map is empty if the tags are listed in a
      * separate file, and so are unknown here. A file of machines counts as two machines, meaning "several".
      */
-    private static Stream<Map<?, ?>> tagsByMachine(Microservice reader) {
-        Map<String, Object> settings = SourceGraph.settings(reader);
-        Map<?, ?> read = SourceGraph.object(reader, "read");
+    private static Stream<Map<?, ?>> tagsByMachine(Microservice connector) {
+        Map<String, Object> settings = SourceGraph.settings(connector);
+        Map<?, ?> commonTags = SourceGraph.objectSetting(connector, "read");
         if (settings.get("units") instanceof List<?> units) {
-            return units.stream().map(unit -> ((Map<?, ?>) unit).get("read") instanceof Map<?, ?> own ? own : read);
+            return units.stream().map(unit -> ((Map<?, ?>) unit).get("read") instanceof Map<?, ?> unitTags ? unitTags : commonTags);
         }
         int count = settings.get("machines") instanceof String
                 ? 2
-                : Math.max(1, SourceGraph.object(reader, "machines").size());
-        return Collections.<Map<?, ?>>nCopies(reader.has(Trait.REACHES_MACHINE) ? count : 0, read).stream();
+                : Math.max(1, SourceGraph.objectSetting(connector, "machines").size());
+        return Collections.<Map<?, ?>>nCopies(connector.has(Trait.REACHES_MACHINE) ? count : 0, commonTags).stream();
     }
 
     /**
      * Estimates the number of cameras or MQTT devices behind a source. A topic level such as {@code {device}} counts as
      * 2, for "many".
      */
-    private static long devices(Microservice source) {
-        boolean many = topics(source).stream()
+    private static long estimateDeviceCount(Microservice source) {
+        boolean hasDeviceLevel = topicLevels(source).stream()
                 .flatMap(List::stream)
-                .anyMatch(level -> level.startsWith("{") && !Origin.namesTag(name(level)));
-        return many ? 2 : isKind(source, "camera") ? source.scale() : isKind(source, "mqtt") ? 1 : 0;
+                .anyMatch(level -> level.startsWith("{") && !Origin.identifiesTag(levelName(level)));
+        return hasDeviceLevel ? 2 : isKind(source, "camera") ? source.scale() : isKind(source, "mqtt") ? 1 : 0;
     }
 
     /**
@@ -158,17 +158,17 @@ public record OriginMixing(ServicesFile file) {
      * wildcard, for two topics with the same last level, and for a last level whose name suggests neither.
      */
     private static boolean hasUnclearTopics(Microservice source) {
-        Set<String> endings = new HashSet<>();
-        return topics(source).stream().anyMatch(levels -> {
+        Set<String> lastLevels = new HashSet<>();
+        return topicLevels(source).stream().anyMatch(levels -> {
             String last = levels.getLast();
             return levels.contains("+")
                     || levels.contains("#")
-                    || !endings.add(last)
-                    || (last.startsWith("{") && !Origin.namesTag(name(last)) && !Origin.namesDevice(name(last), true));
+                    || !lastLevels.add(last)
+                    || (last.startsWith("{") && !Origin.identifiesTag(levelName(last)) && !Origin.identifiesDevice(levelName(last), true));
         });
     }
 
-    private static List<List<String>> topics(Microservice source) {
+    private static List<List<String>> topicLevels(Microservice source) {
         return isKind(source, "mqtt") && SourceGraph.settings(source).get("subscribe") instanceof List<?> filters
                 ? filters.stream()
                         .map(filter -> List.of(filter.toString().split("/", -1)))
@@ -176,7 +176,7 @@ public record OriginMixing(ServicesFile file) {
                 : List.of();
     }
 
-    private static String name(String level) {
+    private static String levelName(String level) {
         return level.replaceAll("[{}]", "");
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record PersonalData(Optional<Duration> keep, List<String> folders, List<String> metadata) {
 
     /** The value of {@code folders} that covers all files of a microservice. */
-    public static final List<String> ALL = List.of("");
+    public static final List<String> ALL_FOLDERS = List.of("");
 
     public PersonalData {
         folders = List.copyOf(folders);

@@ -28,13 +28,13 @@ public final class ProgramFolders {
      * The name that stands for all files uploaded by {@code aionctl apply}. The version of those files is recorded
      * under this name, so that a rollback can restore them.
      */
-    public static final String UPLOADED = "file .";
+    public static final String UPLOADED_FILES = "file .";
 
-    private static final String COPY = "file ";
-    private static final String BESIDE_FILE = "./";
+    private static final String COPY_PREFIX = "file ";
+    private static final String SERVICES_DIR_PREFIX = "./";
 
     /** Matches a reference to {@code AION_SERVICES_DIR}. Its group is the path that follows. */
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\(AION_SERVICES_DIR\\)/+([^\\s:;,'\"$]+)");
+    private static final Pattern SERVICES_DIR_REFERENCE = Pattern.compile("\\$\\(AION_SERVICES_DIR\\)/+([^\\s:;,'\"$]+)");
 
     /**
      * Matches names without line breaks, because {@link ProgramPins} writes each name into a YAML comment. YAML has
@@ -46,22 +46,22 @@ public final class ProgramFolders {
 
     /** Returns the candidate program folders, whether or not they exist. A built-in connector or rule has none. */
     public static List<String> of(Microservice service) {
-        if (service.readyMadeProgram().isPresent() || service.isRule()) {
+        if (service.builtInConnector().isPresent() || service.isRule()) {
             return List.of();
         }
-        String working = workingDirectory(service);
-        String parent = working.substring(0, working.lastIndexOf('/') + 1);
+        String workingDir = workingDirectory(service);
+        String parent = workingDir.substring(0, workingDir.lastIndexOf('/') + 1);
         // A relative command such as press/run may lie beside services.yml, or beside the working directory.
         Stream<String> fromCommand = service.command().stream()
                 .limit(1)
                 .filter(program -> program.contains("/") && !program.startsWith("/") && !program.contains("$("))
                 .flatMap(ProgramFolders::firstSegment)
                 .flatMap(name -> parent.isEmpty()
-                        ? Stream.of(BESIDE_FILE + name)
-                        : Stream.of(BESIDE_FILE + name, parent + name));
+                        ? Stream.of(SERVICES_DIR_PREFIX + name)
+                        : Stream.of(SERVICES_DIR_PREFIX + name, parent + name));
         Stream<String> referenced =
-                references(service).flatMap(ProgramFolders::firstSegment).map(name -> BESIDE_FILE + name);
-        return Stream.concat(Stream.of(working), Stream.concat(fromCommand, referenced))
+                references(service).flatMap(ProgramFolders::firstSegment).map(name -> SERVICES_DIR_PREFIX + name);
+        return Stream.concat(Stream.of(workingDir), Stream.concat(fromCommand, referenced))
                 .filter(SINGLE_LINE.asMatchPredicate())
                 .distinct()
                 .toList();
@@ -73,7 +73,7 @@ public final class ProgramFolders {
      */
     public static List<String> deliverables(Microservice service) {
         return Stream.concat(
-                        of(service).stream(), NamedFiles.of(service).stream().map(path -> COPY + path))
+                        of(service).stream(), NamedFiles.of(service).stream().map(path -> COPY_PREFIX + path))
                 .toList();
     }
 
@@ -82,30 +82,30 @@ public final class ProgramFolders {
      * for the other forms.
      */
     public static Optional<String> copiedPath(String name) {
-        return name.startsWith(COPY) ? Optional.of(name.substring(COPY.length())) : Optional.empty();
+        return name.startsWith(COPY_PREFIX) ? Optional.of(name.substring(COPY_PREFIX.length())) : Optional.empty();
     }
 
     /** Returns whether the name is relative to {@code AION_SERVICES_DIR}. */
-    public static boolean isBesideFile(String name) {
-        return name.startsWith(BESIDE_FILE) || name.startsWith(COPY);
+    public static boolean isInServicesDir(String name) {
+        return name.startsWith(SERVICES_DIR_PREFIX) || name.startsWith(COPY_PREFIX);
     }
 
     /** Resolves a name to a path on this device. */
-    public static Path path(String folder, Path home, Path servicesDir) {
-        return (isBesideFile(folder) ? servicesDir : home)
-                .resolve(copiedPath(folder).orElse(folder))
+    public static Path resolve(String name, Path home, Path servicesDir) {
+        return (isInServicesDir(name) ? servicesDir : home)
+                .resolve(copiedPath(name).orElse(name))
                 .normalize();
     }
 
     /** Returns the paths under {@code $(AION_SERVICES_DIR)} in a microservice's command and environment. */
     public static Stream<String> references(Microservice service) {
         return Stream.concat(service.command().stream(), service.env().values().stream())
-                .flatMap(text -> REFERENCE.matcher(text).results())
+                .flatMap(text -> SERVICES_DIR_REFERENCE.matcher(text).results())
                 .map(reference -> reference.group(1));
     }
 
     /** Returns the {@linkplain ProgramPins pins} (version IDs by folder name) that apply to a microservice. */
-    public static SortedMap<String, String> pinned(Microservice service, Map<String, String> pins) {
+    public static SortedMap<String, String> pinsOf(Microservice service, Map<String, String> pins) {
         SortedMap<String, String> used = new TreeMap<>();
         for (String folder : pins.isEmpty() ? List.<String>of() : deliverables(service)) {
             if (pins.get(folder) instanceof String id && !id.equals(ProgramPins.NONE)) {

@@ -18,14 +18,14 @@ public final class ProgramPins {
     public static final String NONE = "none";
 
     /** The format of a version ID, which is the SHA-256 of the folder's manifest. */
-    public static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
+    public static final Pattern VERSION_ID = Pattern.compile("[0-9a-f]{64}");
 
     private static final String HEADER =
             "# AION notes here which programs the workers run. Each apply renews these lines.";
-    private static final String PIN = "# program (" + ID + "|" + NONE + ") ([^\\r\\n]+)";
-    private static final Pattern PIN_LINE = Pattern.compile("(?md)^" + PIN + "\\r?$");
-    private static final Pattern ANY_LINE =
-            Pattern.compile("(?md)^(?:" + Pattern.quote(HEADER) + "|" + PIN + ")\\r?(?:\\n|\\z)");
+    private static final String PIN_REGEX = "# program (" + VERSION_ID + "|" + NONE + ") ([^\\r\\n]+)";
+    private static final Pattern PIN_LINE = Pattern.compile("(?md)^" + PIN_REGEX + "\\r?$");
+    private static final Pattern HEADER_OR_PIN_LINE =
+            Pattern.compile("(?md)^(?:" + Pattern.quote(HEADER) + "|" + PIN_REGEX + ")\\r?(?:\\n|\\z)");
 
     private ProgramPins() {}
 
@@ -40,7 +40,7 @@ public final class ProgramPins {
 
     /** Removes the pins and leaves all other bytes unchanged, even if they are not valid UTF-8. */
     public static byte[] strip(byte[] text) {
-        return ANY_LINE.matcher(new String(text, StandardCharsets.ISO_8859_1))
+        return HEADER_OR_PIN_LINE.matcher(new String(text, StandardCharsets.ISO_8859_1))
                 .replaceAll("")
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -50,22 +50,22 @@ public final class ProgramPins {
         if (pins.isEmpty()) {
             return strip(text);
         }
-        String plain = new String(strip(text), StandardCharsets.UTF_8);
-        String lineEnd = plain.contains("\r\n") ? "\r\n" : "\n";
-        return (plain + (plain.endsWith("\n") ? "" : lineEnd) + lines(pins).replace("\n", lineEnd))
+        String withoutPins = new String(strip(text), StandardCharsets.UTF_8);
+        String lineEnd = withoutPins.contains("\r\n") ? "\r\n" : "\n";
+        return (withoutPins + (withoutPins.endsWith("\n") ? "" : lineEnd) + format(pins).replace("\n", lineEnd))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns whether two texts are equal apart from their pins and trailing white space. */
-    public static boolean sameFile(byte[] one, byte[] other) {
-        String plain = new String(strip(one), StandardCharsets.ISO_8859_1);
-        String second = new String(strip(other), StandardCharsets.ISO_8859_1);
+    public static boolean equalIgnoringPins(byte[] firstFile, byte[] secondFile) {
+        String firstText = new String(strip(firstFile), StandardCharsets.ISO_8859_1);
+        String secondText = new String(strip(secondFile), StandardCharsets.ISO_8859_1);
         // Adding pins may have added a final line break.
-        return plain.stripTrailing().equals(second.stripTrailing());
+        return firstText.stripTrailing().equals(secondText.stripTrailing());
     }
 
     /** Formats the pins as comment lines below a header, or returns an empty string if there are none. */
-    public static String lines(Map<String, String> pins) {
+    public static String format(Map<String, String> pins) {
         return pins.isEmpty()
                 ? ""
                 : new TreeMap<>(pins)

@@ -23,7 +23,7 @@ import tools.jackson.core.json.JsonFactory;
 public record ReadyMade(String name, Map<String, Object> settings) {
 
     /** The environment variable that passes the settings to the program as JSON. */
-    public static final String VARIABLE = "AION_READY_MADE";
+    public static final String SETTINGS_VARIABLE = "AION_READY_MADE";
 
     public ReadyMade {
         settings = OrderedMaps.copy(settings);
@@ -34,17 +34,17 @@ public record ReadyMade(String name, Map<String, Object> settings) {
      * {@code listen}.
      */
     public boolean has(Trait trait) {
-        boolean declared = ReadyMadeCatalog.has(name, trait);
+        boolean isDeclared = ReadyMadeCatalog.hasTrait(name, trait);
         // If the schema lists settings under "sourceWith", the ready-made is a source only with one of them.
-        return declared
+        return isDeclared
                         && trait == Trait.SOURCE
                         && ReadyMadeCatalog.schema(name).get("sourceWith") instanceof List<?> keys
                 ? keys.stream().anyMatch(settings::containsKey)
-                : declared;
+                : isDeclared;
     }
 
     /** Returns all scalar values by path, such as {@code will.topic} or {@code subscribe.0}, in file order. */
-    public Map<String, String> values() {
+    public Map<String, String> scalarValues() {
         Map<String, String> values = new LinkedHashMap<>();
         settings.forEach((key, value) -> flatten(key, value, values));
         return values;
@@ -53,12 +53,12 @@ public record ReadyMade(String name, Map<String, Object> settings) {
     /**
      * Serializes the settings as JSON.
      *
-     * @param texts replacements for string values, by the paths of {@link #values()}
+     * @param replacements replacements for string values, by the paths of {@link #scalarValues()}
      */
-    public String json(Map<String, String> texts) {
+    public String toJson(Map<String, String> replacements) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
-            write(json, "", settings, texts);
+            write(json, "", settings, replacements);
         }
         return text.toString();
     }
@@ -71,39 +71,39 @@ public record ReadyMade(String name, Map<String, Object> settings) {
 
     private static void flatten(String path, Object value, Map<String, String> values) {
         if (value instanceof Map || value instanceof List) {
-            children(value, (step, inner) -> flatten(path + "." + step, inner, values));
+            forEachChild(value, (key, inner) -> flatten(path + "." + key, inner, values));
         } else {
             values.put(path, value.toString());
         }
     }
 
-    private static void write(JsonGenerator json, String path, Object value, Map<String, String> texts) {
+    private static void write(JsonGenerator json, String path, Object value, Map<String, String> replacements) {
         String prefix = path.isEmpty() ? "" : path + ".";
         switch (value) {
             case Map<?, ?> map -> {
                 json.writeStartObject();
-                children(map, (key, inner) -> write(json.writeName(key), prefix + key, inner, texts));
+                forEachChild(map, (key, inner) -> write(json.writeName(key), prefix + key, inner, replacements));
                 json.writeEndObject();
             }
             case List<?> list -> {
                 json.writeStartArray();
-                children(list, (index, inner) -> write(json, prefix + index, inner, texts));
+                forEachChild(list, (index, inner) -> write(json, prefix + index, inner, replacements));
                 json.writeEndArray();
             }
             case Boolean bool -> json.writeBoolean(bool);
             case NullSetting _ -> json.writeNull();
             case BigDecimal decimal -> json.writeNumber(decimal);
             case Number number -> json.writeNumber(number.longValue());
-            default -> json.writeString(texts.getOrDefault(path, value.toString()));
+            default -> json.writeString(replacements.getOrDefault(path, value.toString()));
         }
     }
 
-    private static void children(Object parent, BiConsumer<String, Object> visit) {
+    private static void forEachChild(Object parent, BiConsumer<String, Object> action) {
         if (parent instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> visit.accept(key.toString(), value));
+            map.forEach((key, value) -> action.accept(key.toString(), value));
         } else if (parent instanceof List<?> list) {
             for (int i = 0; i < list.size(); i++) {
-                visit.accept(Integer.toString(i), list.get(i));
+                action.accept(Integer.toString(i), list.get(i));
             }
         }
     }

@@ -10,19 +10,19 @@ import java.util.Set;
  * alone is not enough, for two reasons. It covers only one rename. And if a was renamed to b, a rollback restores the
  * older file, which does not say that b becomes a again.
  *
- * @param latest the latest name for each former name, most recent rename first
+ * @param latestNames the latest name for each former name, most recent rename first
  */
-public record Renames(Map<String, String> latest) {
+public record Renames(Map<String, String> latestNames) {
 
     static final Renames NONE = new Renames(Map.of());
 
     public Renames {
-        latest = OrderedMaps.copy(latest);
+        latestNames = OrderedMaps.copy(latestNames);
     }
 
     /** Returns the renames after the next file has been applied. */
-    Renames updated(Map<String, Microservice> services) {
-        SequencedMap<String, String> names = new LinkedHashMap<>(latest);
+    Renames afterApplying(Map<String, Microservice> services) {
+        SequencedMap<String, String> names = new LinkedHashMap<>(latestNames);
         // Apply each explicit renamedFrom first. Then treat a former name that reappears as a rename back to it.
         services.values().forEach(service -> rename(names, service.renamedFrom(), service.name(), services.keySet()));
         services.keySet().stream()
@@ -36,11 +36,11 @@ public record Renames(Map<String, String> latest) {
      * Records that {@code from} is now called {@code to}. If the latest name of {@code from} is no longer in the file,
      * all former names that led to it are redirected too. An empty {@code from} is ignored.
      */
-    private static void rename(SequencedMap<String, String> names, String from, String to, Set<String> present) {
-        String last = names.getOrDefault(from, from);
-        if (!from.isEmpty() && !present.contains(last)) {
-            names.replaceAll((_, name) -> name.equals(last) ? to : name);
-            names.putFirst(last, to);
+    private static void rename(SequencedMap<String, String> names, String from, String to, Set<String> namesInFile) {
+        String latestName = names.getOrDefault(from, from);
+        if (!from.isEmpty() && !namesInFile.contains(latestName)) {
+            names.replaceAll((_, name) -> name.equals(latestName) ? to : name);
+            names.putFirst(latestName, to);
         } else if (!from.isEmpty()) {
             names.put(from, to);
         }

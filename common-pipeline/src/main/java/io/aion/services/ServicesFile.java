@@ -1,6 +1,6 @@
 package io.aion.services;
 
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleContext;
 import java.time.ZoneId;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * @param trouble the recipients of health alerts
  * @param programs in a worker's part, the version ID of each folder from the master ({@link ProgramPins}); otherwise
  *     empty
- * @param renames the microservice renames in this file and in its {@linkplain #following earlier versions}
+ * @param renames the microservice renames in this file and in its {@linkplain #withRenamesOf earlier versions}
  */
 public record ServicesFile(
         String deviceName,
@@ -44,7 +44,7 @@ public record ServicesFile(
     /** The environment variable that passes {@link #timeZone} to programs, if the file has one. */
     public static final String TIME_ZONE_VARIABLE = "AION_TIME_ZONE";
 
-    private static final Pattern INSTANCE = Pattern.compile("(.+)-([0-9]{3})");
+    private static final Pattern INSTANCE_NAME = Pattern.compile("(.+)-([0-9]{3})");
     private static final ServicesFile EMPTY = new ServicesFile("", false, Map.of(), Map.of());
 
     public ServicesFile {
@@ -52,7 +52,7 @@ public record ServicesFile(
         microservices = OrderedMaps.copy(microservices);
         pages = OrderedMaps.copy(pages);
         programs = OrderedMaps.copy(programs);
-        renames = renames.updated(microservices);
+        renames = renames.afterApplying(microservices);
     }
 
     /** Creates a file without a history of renames. */
@@ -86,8 +86,8 @@ public record ServicesFile(
      */
     public ServicesFile withPrograms(Map<String, String> pins) {
         Map<String, String> used = new TreeMap<>();
-        microservices.values().forEach(service -> used.putAll(ProgramFolders.pinned(service, pins)));
-        aionFolder()
+        microservices.values().forEach(service -> used.putAll(ProgramFolders.pinsOf(service, pins)));
+        releaseFolder()
                 .filter(folder -> !pins.getOrDefault(folder, ProgramPins.NONE).equals(ProgramPins.NONE))
                 .ifPresent(folder -> used.put(folder, pins.get(folder)));
         return new ServicesFile(
@@ -98,7 +98,7 @@ public record ServicesFile(
      * Returns a copy that continues the renames of the previous file, so that returning to a former name counts as a
      * rename.
      */
-    public ServicesFile following(ServicesFile before) {
+    public ServicesFile withRenamesOf(ServicesFile previous) {
         return new ServicesFile(
                 deviceName,
                 debug,
@@ -109,31 +109,31 @@ public record ServicesFile(
                 aionArchives,
                 trouble,
                 programs,
-                before.renames);
+                previous.renames);
     }
 
     /** Returns the renamed microservices by each of their former names, most recent first. */
-    public Map<String, Microservice> renamed() {
-        Map<String, Microservice> renamed = new LinkedHashMap<>();
-        renames.latest().forEach((former, name) -> microservice(name).ifPresent(one -> renamed.put(former, one)));
-        return renamed;
+    public Map<String, Microservice> servicesByFormerName() {
+        Map<String, Microservice> services = new LinkedHashMap<>();
+        renames.latestNames().forEach((former, name) -> microservice(name).ifPresent(service -> services.put(former, service)));
+        return services;
     }
 
     /** Returns the former names of a microservice, most recent first. */
     public List<String> formerNames(String name) {
-        return renames.latest().keySet().stream()
-                .filter(former -> name.equals(renames.latest().get(former)))
+        return renames.latestNames().keySet().stream()
+                .filter(former -> name.equals(renames.latestNames().get(former)))
                 .toList();
     }
 
     /** Returns {@link #aionArchives} as a folder name of {@link ProgramFolders}. */
-    public Optional<String> aionFolder() {
+    public Optional<String> releaseFolder() {
         return aionArchives.isEmpty() ? Optional.empty() : Optional.of("./" + aionArchives);
     }
 
-    /** Returns the version ID of {@link #aionFolder} in a worker's part, if the master delivers that folder. */
-    public Optional<String> aionId() {
-        return aionFolder().map(programs::get);
+    /** Returns the version ID of {@link #releaseFolder} in a worker's part, if the master delivers that folder. */
+    public Optional<String> releaseId() {
+        return releaseFolder().map(programs::get);
     }
 
     /** Returns the microservice with the given name, if any. */
@@ -142,25 +142,25 @@ public record ServicesFile(
     }
 
     /** Creates the rule for a microservice, which must {@linkplain Microservice#isRule be a rule}. */
-    public Rule rule(Microservice service) {
-        return rule(service, Limits.NONE);
+    public Rule createRule(Microservice service) {
+        return createRule(service, LimitTable.NONE);
     }
 
     /** Creates the rule for a microservice, with the content of its {@code limits} file. */
-    public Rule rule(Microservice service, Limits limits) {
+    public Rule createRule(Microservice service, LimitTable limits) {
         ReadyMade readyMade = service.readyMade().orElseThrow();
         return Rule.of(readyMade.name(), readyMade.settings(), ruleContext(service, limits));
     }
 
     /** Returns the context that this file provides to one of its rules. */
-    public RuleContext ruleContext(Microservice service, Limits limits) {
-        boolean beforeQuery = service.nextService().values().stream()
+    public RuleContext ruleContext(Microservice service, LimitTable limits) {
+        boolean triggersQuery = service.nextService().values().stream()
                 .flatMap(List::stream)
                 .flatMap(next -> microservice(next.name()).flatMap(Microservice::readyMade).stream())
                 .anyMatch(next -> next.settings().containsKey("query"));
         return new RuleContext(
                 timeZone,
-                beforeQuery,
+                triggersQuery,
                 limits,
                 ArrivalOrderAnalysis.analyze(this, service),
                 new SourceGraph(this).sourcesOf(service));
@@ -171,7 +171,7 @@ public record ServicesFile(
      * also recognizes instance names such as {@code camera-002}.
      */
     public String suggestionFor(String name) {
-        Matcher instance = INSTANCE.matcher(name);
+        Matcher instance = INSTANCE_NAME.matcher(name);
         if (instance.matches() && microservices.containsKey(instance.group(1))) {
             return " (it is number " + Integer.parseInt(instance.group(2)) + " of " + instance.group(1) + ")";
         }

@@ -94,8 +94,8 @@ public sealed interface ShowItem {
     }
 
     /** Returns the widgets of one type, excluding those inside a {@link Repeat}. */
-    static <T extends ShowItem> List<T> ofType(Class<T> kind, List<ShowItem> show) {
-        return show.stream().filter(kind::isInstance).map(kind::cast).toList();
+    static <T extends ShowItem> List<T> ofType(Class<T> type, List<ShowItem> items) {
+        return items.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /**

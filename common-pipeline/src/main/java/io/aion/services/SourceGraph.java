@@ -2,11 +2,11 @@ package io.aion.services;
 
 import io.aion.catalog.Trait;
 import io.aion.rules.InvalidSettingsException;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.PartialReadings;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleContext;
-import io.aion.rules.Sources;
+import io.aion.rules.RuleSources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,25 +39,25 @@ public record SourceGraph(ServicesFile file) {
      * Returns the machines whose readings are expected to reach an alarm, because nothing upstream filters them. The
      * list is empty if the alarm has only one origin, or groups by a field other than the machine's name.
      *
-     * @param listed returns the names in a connector's {@code machines} file
+     * @param machinesInFile returns the names in a connector's {@code machines} file
      */
-    public List<String> machines(Microservice rule, Function<Microservice, List<String>> listed) {
-        if (!hasManyOrigins(rule) || !Limits.MACHINE.equals(settings(rule).getOrDefault("by", Limits.MACHINE))) {
+    public List<String> expectedMachines(Microservice rule, Function<Microservice, List<String>> machinesInFile) {
+        if (!hasManyOrigins(rule) || !LimitTable.MACHINE_FIELD.equals(settings(rule).getOrDefault("by", LimitTable.MACHINE_FIELD))) {
             return List.of();
         }
         List<String> names = new ArrayList<>();
-        for (Microservice node : upstream(rule, step -> emitsRegularly(step) && !combines(step))) {
+        for (Microservice node : upstream(rule, service -> emitsRegularly(service) && !mergesOrigins(service))) {
             if (settings(node).get("units") instanceof List<?> units) {
                 units.stream()
                         .map(unit -> (Map<?, ?>) unit)
-                        .filter(unit -> unit.containsKey("read") || has(node, "read"))
+                        .filter(unit -> unit.containsKey("read") || hasSetting(node, "read"))
                         .forEach(unit ->
                                 names.add(node.name() + "/" + unit.get(unit.containsKey("name") ? "name" : "unit")));
-            } else if (node.has(Trait.REACHES_MACHINE) && has(node, "read")) {
+            } else if (node.has(Trait.REACHES_MACHINE) && hasSetting(node, "read")) {
                 switch (settings(node).get("machines")) {
                     case null -> names.add(node.name());
-                    case Map<?, ?> inline -> inline.keySet().forEach(name -> names.add(name.toString()));
-                    default -> names.addAll(listed.apply(node));
+                    case Map<?, ?> inlineMachines -> inlineMachines.keySet().forEach(name -> names.add(name.toString()));
+                    default -> names.addAll(machinesInFile.apply(node));
                 }
             }
         }
@@ -75,7 +75,7 @@ public record SourceGraph(ServicesFile file) {
      */
     public boolean feedsAlarm(Microservice service) {
         return file.microservices().values().stream()
-                .filter(node -> node.has(Trait.RAISES_ALARMS) && (has(node, "limits") || has(node, "for")))
+                .filter(node -> node.has(Trait.RAISES_ALARMS) && (hasSetting(node, "limits") || hasSetting(node, "for")))
                 .anyMatch(alarm -> upstream(alarm, Microservice::isRule).contains(service));
     }
 
@@ -83,55 +83,55 @@ public record SourceGraph(ServicesFile file) {
      * Returns whether a sink can't tell which machine a reading came from. That is so if several machines send it the
      * same tags, and no setting of the sink or of an upstream rule records the machine.
      */
-    public boolean losesMachine(Microservice sink) {
-        List<Microservice> path = upstream(sink, _ -> true);
+    public boolean losesMachineIdentity(Microservice sink) {
+        List<Microservice> upstreamServices = upstream(sink, _ -> true);
         // The sender's name identifies the machine only if each connector reads a single one.
-        String sourceFields = path.stream().anyMatch(SourceGraph::readsMany) ? "" : "|\\$sender|machine\\.source";
+        String senderAlternatives = upstreamServices.stream().anyMatch(SourceGraph::readsSeveralMachines) ? "" : "|\\$sender|machine\\.source";
         // Matches a setting that records the machine, such as {machine.name}, {machine} or {$metadata}.
-        Pattern identity = Pattern.compile("machine(\\.name|\\.unit|\\??})|\\$metadata" + sourceFields);
-        return OriginMixing.shareTags(origins(sink))
-                && path.stream().noneMatch(this::combines)
-                && path.stream().allMatch(node -> isOrigin(node) || emitsRegularly(node))
-                && Stream.concat(Stream.of(sink), path.stream())
+        Pattern machineReference = Pattern.compile("machine(\\.name|\\.unit|\\??})|\\$metadata" + senderAlternatives);
+        return OriginMixing.mayShareTags(origins(sink))
+                && upstreamServices.stream().noneMatch(this::mergesOrigins)
+                && upstreamServices.stream().allMatch(node -> isOrigin(node) || emitsRegularly(node))
+                && Stream.concat(Stream.of(sink), upstreamServices.stream())
                         .flatMap(node -> settings(node).entrySet().stream())
                         .noneMatch(setting -> !setting.getKey().equals("by")
-                                && identity.matcher(setting.toString()).find());
+                                && machineReference.matcher(setting.toString()).find());
     }
 
     /**
-     * Describes the sources upstream of a rule that keeps values or raises alarms. Returns {@link Sources#NONE} for any
+     * Describes the sources upstream of a rule that keeps values or raises alarms. Returns {@link RuleSources#NONE} for any
      * other rule.
      */
-    Sources sourcesOf(Microservice rule) {
-        boolean holdsValues = rule.isWindow() || has(rule, "keep");
+    RuleSources sourcesOf(Microservice rule) {
+        boolean holdsValues = rule.isWindow() || hasSetting(rule, "keep");
         List<Microservice> origins = holdsValues || rule.has(Trait.RAISES_ALARMS) ? origins(rule) : List.of();
         Map<String, String> bySender = new HashMap<>();
         Map<String, String> formerNames = new HashMap<>();
-        Map<String, Long> gaps = new HashMap<>();
-        boolean limits = has(rule, "limits");
+        Map<String, Long> maxGapMillisBySender = new HashMap<>();
+        boolean hasLimits = hasSetting(rule, "limits");
         if (origins.isEmpty()) {
-            return Sources.NONE;
+            return RuleSources.NONE;
         }
         for (Microservice sender : ArrivalOrderAnalysis.senders(file, rule)) {
-            List<Microservice> roots = isOrigin(sender) ? List.of(sender) : origins(sender);
-            if (roots.size() == 1) {
-                bySender.put(sender.name(), roots.getFirst().name());
+            List<Microservice> senderOrigins = isOrigin(sender) ? List.of(sender) : origins(sender);
+            if (senderOrigins.size() == 1) {
+                bySender.put(sender.name(), senderOrigins.getFirst().name());
             }
             List<Microservice> path = isOrigin(sender) ? new ArrayList<>() : upstream(sender, _ -> true);
             path.add(sender);
             long[] intervals =
-                    path.stream().mapToLong(SourceGraph::maxInterval).sorted().toArray();
+                    path.stream().mapToLong(SourceGraph::maxIntervalMillis).sorted().toArray();
             // An unknown interval (-1) sorts first. If all intervals are known, a machine counts as silent after twice
             // the longest interval plus the grace time.
-            if ((limits || holdsValues) && intervals[0] >= 0 && roots.stream().noneMatch(Microservice::isRule)) {
-                gaps.put(sender.name(), 2 * intervals[intervals.length - 1] + GRACE_MILLIS);
+            if ((hasLimits || holdsValues) && intervals[0] >= 0 && senderOrigins.stream().noneMatch(Microservice::isRule)) {
+                maxGapMillisBySender.put(sender.name(), 2 * intervals[intervals.length - 1] + GRACE_MILLIS);
             }
         }
         origins.stream()
                 .filter(node -> !file.formerNames(node.name()).isEmpty())
                 .forEach(node -> formerNames.put(
                         node.name(), file.formerNames(node.name()).getFirst()));
-        return new Sources(hasManyOrigins(rule), groups(rule), bySender, formerNames, gaps);
+        return new RuleSources(hasManyOrigins(rule), groupingByField(rule), bySender, formerNames, maxGapMillisBySender);
     }
 
     /**
@@ -140,7 +140,7 @@ public record SourceGraph(ServicesFile file) {
      */
     private boolean hasManyOrigins(Microservice service) {
         return origins(service).stream()
-                        .mapToInt(node -> readsMany(node) ? 2 : OriginMixing.isKind(node, "camera") ? node.scale() : 1)
+                        .mapToInt(node -> readsSeveralMachines(node) ? 2 : OriginMixing.isKind(node, "camera") ? node.scale() : 1)
                         .sum()
                 > 1;
     }
@@ -149,39 +149,39 @@ public record SourceGraph(ServicesFile file) {
      * Maps each field that an upstream rule keeps or aggregates to that rule's {@code by}. It walks upstream as long as
      * each microservice has a single sender.
      */
-    Map<String, String> groups(Microservice rule) {
-        Map<String, String> groups = new HashMap<>();
-        Predicate<Microservice> singleSender =
+    Map<String, String> groupingByField(Microservice rule) {
+        Map<String, String> groupings = new HashMap<>();
+        Predicate<Microservice> hasSingleSender =
                 node -> ArrivalOrderAnalysis.senders(file, node).size() == 1;
         for (Microservice node :
-                singleSender.test(rule) ? upstream(rule, singleSender).reversed() : List.<Microservice>of()) {
+                hasSingleSender.test(rule) ? upstream(rule, hasSingleSender).reversed() : List.<Microservice>of()) {
             String by = node.setting("by");
             if (node.isRule()) {
-                object(node, node.isWindow() ? "fields" : "keep")
+                objectSetting(node, node.isWindow() ? "fields" : "keep")
                         .keySet()
-                        .forEach(field -> groups.put(PartialReadings.tag(field.toString()), by));
+                        .forEach(field -> groupings.put(PartialReadings.rootField(field.toString()), by));
                 // A computed field, or an alarm's result, inherits the 'by' that all its input fields share.
-                Map<?, ?> computed = has(node, "when") ? Map.of("alarm", node.setting("when")) : object(node, "set");
+                Map<?, ?> computed = hasSetting(node, "when") ? Map.of("alarm", node.setting("when")) : objectSetting(node, "set");
                 computed.forEach((field, expression) -> {
-                    List<String> read = OriginMixing.fieldsOf(expression.toString());
-                    if (groups.keySet().containsAll(read)
-                            && read.stream().map(groups::get).distinct().count() == 1) {
-                        groups.putIfAbsent(
-                                PartialReadings.tag(field.toString()), groups.getOrDefault(read.getFirst(), by));
+                    List<String> inputFields = OriginMixing.fieldsReadBy(expression.toString());
+                    if (groupings.keySet().containsAll(inputFields)
+                            && inputFields.stream().map(groupings::get).distinct().count() == 1) {
+                        groupings.putIfAbsent(
+                                PartialReadings.rootField(field.toString()), groupings.getOrDefault(inputFields.getFirst(), by));
                     }
                 });
             }
             // With 'silence' or 'combine', the alarm's result is grouped by the alarm's own 'by' instead.
             if (node.has(Trait.RAISES_ALARMS)
-                    && !has(node, "limits")
-                    && (has(node, "silence") || node.setting("combine").equals("true"))) {
-                groups.put("alarm", by);
+                    && !hasSetting(node, "limits")
+                    && (hasSetting(node, "silence") || node.setting("combine").equals("true"))) {
+                groupings.put("alarm", by);
             }
         }
-        return groups;
+        return groupings;
     }
 
-    static Map<?, ?> object(Microservice service, String key) {
+    static Map<?, ?> objectSetting(Microservice service, String key) {
         return settings(service).get(key) instanceof Map<?, ?> map ? map : Map.of();
     }
 
@@ -198,36 +198,36 @@ public record SourceGraph(ServicesFile file) {
      * Returns the direct and indirect senders, nearest first. The search does not continue past a source, or past a
      * sender that fails the test. Both are still included.
      */
-    List<Microservice> upstream(Microservice service, Predicate<Microservice> through) {
-        List<Microservice> found = new ArrayList<>(ArrivalOrderAnalysis.senders(file, service));
-        for (int i = 0; i < found.size(); i++) {
-            if (!found.get(i).has(Trait.SOURCE) && through.test(found.get(i))) {
-                ArrivalOrderAnalysis.senders(file, found.get(i)).stream()
-                        .filter(node -> !found.contains(node))
-                        .forEach(found::add);
+    List<Microservice> upstream(Microservice service, Predicate<Microservice> shouldContinuePast) {
+        List<Microservice> senders = new ArrayList<>(ArrivalOrderAnalysis.senders(file, service));
+        for (int i = 0; i < senders.size(); i++) {
+            if (!senders.get(i).has(Trait.SOURCE) && shouldContinuePast.test(senders.get(i))) {
+                ArrivalOrderAnalysis.senders(file, senders.get(i)).stream()
+                        .filter(node -> !senders.contains(node))
+                        .forEach(senders::add);
             }
         }
-        return found;
+        return senders;
     }
 
     /**
      * Returns the maximum time between two kanban of a service for one machine. Returns 0 if the service forwards each
      * input, and -1 if the interval is unknown.
      */
-    private static long maxInterval(Microservice service) {
+    private static long maxIntervalMillis(Microservice service) {
         Map<String, Object> settings = settings(service);
         if (service.has(Trait.REACHES_MACHINE)) {
             // The fallbacks are the connectors' defaults. With 'onlyChanges', only a deadband guarantees periodic full
             // readings.
-            long every = settings.get("every") instanceof Number millis ? millis.longValue() : 1_000;
-            long full = 1_000 * (settings.get("fullEvery") instanceof Number seconds ? seconds.longValue() : 60);
+            long pollMillis = settings.get("every") instanceof Number millis ? millis.longValue() : 1_000;
+            long fullReadingMillis = 1_000 * (settings.get("fullEvery") instanceof Number seconds ? seconds.longValue() : 60);
             return !Boolean.TRUE.equals(settings.get("onlyChanges"))
-                    ? every
-                    : has(service, "deadband") ? every + full : -1;
+                    ? pollMillis
+                    : hasSetting(service, "deadband") ? pollMillis + fullReadingMillis : -1;
         }
         try {
             return service.isWindow()
-                    ? Rule.of("window", settings, RuleContext.NONE).maxDelay()
+                    ? Rule.of("window", settings, RuleContext.NONE).maxDelayMillis()
                     : emitsRegularly(service) ? 0 : -1;
         } catch (InvalidSettingsException e) {
             return -1; // the window's own check reports it
@@ -242,23 +242,23 @@ public record SourceGraph(ServicesFile file) {
         return service.isWindow()
                 || (service.isRule()
                         && service.has(Trait.HANDS_ON_EACH)
-                        && !has(service, "where")
-                        && !has(service, "key"));
+                        && !hasSetting(service, "where")
+                        && !hasSetting(service, "key"));
     }
 
     /** Returns whether a rule merges the values of several origins instead of grouping them by machine. */
-    private boolean combines(Microservice service) {
-        return (service.isWindow() || (service.isRule() && has(service, "keep")))
-                && !List.<Object>of(Limits.MACHINE, "machine.unit")
+    private boolean mergesOrigins(Microservice service) {
+        return (service.isWindow() || (service.isRule() && hasSetting(service, "keep")))
+                && !List.<Object>of(LimitTable.MACHINE_FIELD, "machine.unit")
                         .contains(settings(service).getOrDefault("by", ""))
                 && hasManyOrigins(service);
     }
 
-    private static boolean readsMany(Microservice service) {
-        return has(service, "machines") || has(service, "units");
+    private static boolean readsSeveralMachines(Microservice service) {
+        return hasSetting(service, "machines") || hasSetting(service, "units");
     }
 
-    private static boolean has(Microservice service, String key) {
+    private static boolean hasSetting(Microservice service, String key) {
         return settings(service).containsKey(key);
     }
 

@@ -46,14 +46,14 @@ public final class Spelling {
 
     /** Removes differences in case and separators. */
     private static String normalize(String word) {
-        StringBuilder plain = new StringBuilder(word.length());
+        StringBuilder normalized = new StringBuilder(word.length());
         for (int i = 0; i < word.length(); i++) {
             char c = word.charAt(i);
             if (c != '-' && c != '_' && c != ' ' && c != '.') {
-                plain.append(Character.toLowerCase(c));
+                normalized.append(Character.toLowerCase(c));
             }
         }
-        return plain.toString();
+        return normalized.toString();
     }
 
     /**
@@ -62,26 +62,26 @@ public final class Spelling {
      */
     static int distance(String a, String b) {
         // Only three rows of the distance matrix are needed at a time. Their arrays are reused in rotation.
-        int[] beforeLast = new int[b.length() + 1];
-        int[] last = new int[b.length() + 1];
+        int[] twoRowsBack = new int[b.length() + 1];
+        int[] previousRow = new int[b.length() + 1];
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {
-            last[j] = j;
+            previousRow[j] = j;
         }
         for (int i = 1; i <= a.length(); i++) {
             row[0] = i;
             for (int j = 1; j <= b.length(); j++) {
-                int replaced = last[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(replaced, Math.min(last[j], row[j - 1]) + 1);
+                int substitutionCost = previousRow[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                row[j] = Math.min(substitutionCost, Math.min(previousRow[j], row[j - 1]) + 1);
                 if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    row[j] = Math.min(row[j], beforeLast[j - 2] + 1);
+                    row[j] = Math.min(row[j], twoRowsBack[j - 2] + 1);
                 }
             }
-            int[] free = beforeLast;
-            beforeLast = last;
-            last = row;
-            row = free;
+            int[] reusableRow = twoRowsBack;
+            twoRowsBack = previousRow;
+            previousRow = row;
+            row = reusableRow;
         }
-        return last[b.length()];
+        return previousRow[b.length()];
     }
 }

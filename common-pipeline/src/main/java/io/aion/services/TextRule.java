@@ -8,20 +8,20 @@ import java.util.regex.Pattern;
  *
  * @param pattern the pattern for the whole text; it must also be valid in ECMAScript, because the JSON Schema uses it
  * @param maxLength the maximum length in characters
- * @param what a description that completes "is not ..."
+ * @param description a description that completes "is not ..."
  * @param example a valid example, or empty
- * @param explain returns a more specific reason why a text does not match, or an empty string if it knows none
+ * @param reasonFinder returns a more specific reason why a text does not match, or an empty string if it knows none
  */
-public record TextRule(Pattern pattern, int maxLength, String what, String example, Function<String, String> explain) {
+public record TextRule(Pattern pattern, int maxLength, String description, String example, Function<String, String> reasonFinder) {
 
     /** Creates a rule without specific reasons. */
-    public static TextRule of(String regex, int maxLength, String what, String example) {
-        return new TextRule(Pattern.compile(regex), maxLength, what, example, text -> "");
+    public static TextRule of(String regex, int maxLength, String description, String example) {
+        return new TextRule(Pattern.compile(regex), maxLength, description, example, text -> "");
     }
 
     /** Returns a copy that gives specific reasons. */
-    public TextRule withReason(Function<String, String> reason) {
-        return new TextRule(pattern, maxLength, what, example, reason);
+    public TextRule withReason(Function<String, String> newReasonFinder) {
+        return new TextRule(pattern, maxLength, description, example, newReasonFinder);
     }
 
     /** Returns why the text is invalid, or an empty string if it is valid. */
@@ -32,7 +32,7 @@ public record TextRule(Pattern pattern, int maxLength, String what, String examp
         if (pattern.matcher(text).matches()) {
             return "";
         }
-        String detail = explain.apply(text);
-        return detail.isEmpty() ? "is not " + what : detail;
+        String detail = reasonFinder.apply(text);
+        return detail.isEmpty() ? "is not " + description : detail;
     }
 }

@@ -59,7 +59,7 @@ public record UserPage(
     }
 
     /** Returns the fields whose history the page may read. */
-    public List<ShowItem.FieldPath> curves() {
+    public List<ShowItem.FieldPath> curveFields() {
         return readings().stream()
                 .filter(ShowItem.Reading::curve)
                 .map(ShowItem.Reading::field)
@@ -67,7 +67,7 @@ public record UserPage(
     }
 
     /** Returns the microservices whose latest kanban the page needs, for {@code follows} or for a picture. */
-    public List<String> followed() {
+    public List<String> followedServices() {
         return Stream.concat(
                         follows.stream(),
                         ShowItem.ofType(ShowItem.Picture.class, show).stream().map(ShowItem.Picture::service))

@@ -20,13 +20,13 @@ public final class Volumes {
     }
 
     /** Formats a volume as in services.yml. */
-    public static String write(VolumeMount volume) {
+    public static String format(VolumeMount volume) {
         String propagation = volume.propagation().isEmpty() ? "" : ":" + volume.propagation();
         return volume.container() + ":" + volume.host() + propagation;
     }
 
     /** Returns a specific reason why a text is not a valid volume, or an empty string if there is none. */
-    public static String explain(String text) {
+    public static String explainInvalid(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length < 2) {
             return "has no ':' between the path in the container and the path on the host";
@@ -41,13 +41,13 @@ public final class Volumes {
             return "has a path on the host that does not begin with '/'";
         }
         if (parts.length == 3 && !PROPAGATIONS.contains(parts[2])) {
-            String near = Spelling.nearest(parts[2], PROPAGATIONS)
-                    .map(n -> "; did you mean " + n + "?")
+            String suggestion = Spelling.nearest(parts[2], PROPAGATIONS)
+                    .map(propagation -> "; did you mean " + propagation + "?")
                     .orElse("");
             // "ro" and "rw" are Docker's access modes, which users may expect here.
-            String docker = parts[2].matches("r[ow]") ? "; AION does not have this mode of Docker" : near;
+            String hint = parts[2].matches("r[ow]") ? "; AION does not have this mode of Docker" : suggestion;
             return "has the propagation '" + parts[2] + "', which is not one of " + String.join(", ", PROPAGATIONS)
-                    + docker;
+                    + hint;
         }
         return "";
     }

@@ -36,8 +36,8 @@ class LimitsFileTest {
         LimitsFile file = LimitsFile.of("a.csv", csv.replace(";", delimiter).getBytes(Charset.forName(encoding)));
 
         assertThat(file.faults()).isEmpty();
-        assertThat(file.limits().of(""))
-                .extracting(Limit::key, Limit::trigger, Limit::highOver, Limit::delay, Limit::text)
+        assertThat(file.limits().limitsOf(""))
+                .extracting(Limit::key, Limit::triggerText, Limit::highOver, Limit::delay, Limit::text)
                 .containsExactly(tuple("007", "high 1.013", 0.513, 1_500L, text));
     }
 
@@ -95,8 +95,8 @@ class LimitsFileTest {
         Map.of("", true, "b,0", true, "b,1,2", false, "b,1,2\nc,1,2\n", false).forEach((earlier, valid) -> {
             LimitsFile saved = file(start + "b,1");
             assertThat(saved.faults()).isEmpty();
-            saved.checkTruncation(file(start + earlier).completeLines());
-            assertThat(saved.limits().complete()).as(earlier).isEqualTo(valid);
+            saved.checkTruncation(file(start + earlier).completeLineCount());
+            assertThat(saved.limits().isComplete()).as(earlier).isEqualTo(valid);
         });
     }
 
@@ -113,7 +113,7 @@ class LimitsFileTest {
                         "Tag,Condition,Text\nheat,>= 80,Hot", "heat high 80  Hot",
                         "Tag,Bit,High,Description\nheat,,80,Oil\nrun,3,,Running", "heat high 80  ")
                 .forEach((csv, expected) -> assertThat(shared(csv)
-                                .map(one -> String.join(" ", one.tag(), one.trigger(), one.priority(), one.text())))
+                                .map(one -> String.join(" ", one.tag(), one.triggerText(), one.priority(), one.text())))
                         .containsExactly(expected));
         assertThat(file("Tag,Text,Condition,Value\na,,GE,80\nb,,too much,80\nc,,>,")
                         .errors())
@@ -132,7 +132,7 @@ class LimitsFileTest {
                         bar,bar < 2.5 bar
                         level,PVHH,95%
                         flow,LO_ALM,3 m3/h
-                        """).map(one -> (one.key() + ": " + one.trigger() + " " + one.text()).strip()))
+                        """).map(one -> (one.key() + ": " + one.triggerText() + " " + one.text()).strip()))
                 .containsExactly(
                         "jam: != 0 Belt … is blocked",
                         "ready (= 0): = 0",
@@ -179,7 +179,7 @@ class LimitsFileTest {
                 """.getBytes(UTF_8), "services.yml").file().orElseThrow();
         LimitsFile file = file("tag,L,H,HH\nheat,,95,80\nn,0,9\nstop,0,1\nword.16,,0\nword.15,,1\nscaled,,40000\n");
 
-        file.warnOfTypes(
+        file.warnOfTypeMismatches(
                 TagRanges.of(folder, services, services.microservice("a").orElseThrow()));
 
         assertThat(file.faults())
@@ -228,12 +228,12 @@ class LimitsFileTest {
                         "a.csv:9: error: it has more cells than the header (put quotes around a cell with a comma)",
                         "a.csv:10: error: '1,200' may mean thousands (add a 0 to its decimals, or remove the mark)",
                         "a.csv:11: error: a quote is not closed");
-        assertThat(file.limits().complete()).isFalse();
+        assertThat(file.limits().isComplete()).isFalse();
     }
 
     @Test
     void aFileWithoutRowsIsRightButOneWithoutAHeaderIsNot() {
-        assertThat(LimitsFile.of("a.csv", "tag,high".getBytes(UTF_8)).limits().complete())
+        assertThat(LimitsFile.of("a.csv", "tag,high".getBytes(UTF_8)).limits().isComplete())
                 .isTrue();
         for (String text : List.of("", "tag,value\na,1", "PK\u0003\u0004")) {
             assertThat(LimitsFile.of("a.csv", text.getBytes(UTF_8)).errors().toString())

@@ -36,24 +36,24 @@ class InstanceRoutesTest {
 
     @Test
     void keepsTheNumberAndSpreadsWhatTheTargetDoesNotHave() {
-        assertThat(routes.targets("source", "alert", 2)).containsExactly(here("one", 1), here("two", 2));
-        assertThat(routes.targets("source", "alert", 3)).containsExactly(here("one", 1), here("two", 1));
-        assertThat(routes.targets("source", "first", 3)).containsExactly(here("two", 1));
+        assertThat(routes.destinations("source", "alert", 2)).containsExactly(here("one", 1), here("two", 2));
+        assertThat(routes.destinations("source", "alert", 3)).containsExactly(here("one", 1), here("two", 1));
+        assertThat(routes.destinations("source", "first", 3)).containsExactly(here("two", 1));
     }
 
     @Test
     void anUnknownKeyTakesDefaultAndANumberTheSourceDoesNotHaveGoesNowhere() {
-        assertThat(routes.targets("source", "nonsense", 2)).containsExactly(here("two", 2));
-        assertThat(routes.targets("source", "", 1)).containsExactly(here("two", 1));
-        assertThat(routes.targets("source", "alert", 4)).isEmpty();
-        assertThat(routes.targets("source", "alert", 0)).isEmpty();
-        assertThat(routes.targets("nobody", "alert", 1)).isEmpty();
+        assertThat(routes.destinations("source", "nonsense", 2)).containsExactly(here("two", 2));
+        assertThat(routes.destinations("source", "", 1)).containsExactly(here("two", 1));
+        assertThat(routes.destinations("source", "alert", 4)).isEmpty();
+        assertThat(routes.destinations("source", "alert", 0)).isEmpty();
+        assertThat(routes.destinations("nobody", "alert", 1)).isEmpty();
     }
 
     @Test
     void anotherDeviceHasAQueueOfItsOwnAndOneThatIsThisDeviceIsLocal() {
-        assertThat(routes.targets("source", "far", 3)).containsExactly(new Destination("other", "two", 3));
-        assertThat(routes.targets("source", "here", 3)).containsExactly(here("two", 1));
+        assertThat(routes.destinations("source", "far", 3)).containsExactly(new Destination("other", "two", 3));
+        assertThat(routes.destinations("source", "here", 3)).containsExactly(here("two", 1));
         assertThat(new Destination("o.x", "two", 3).queue()).isEqualTo("device.o%2Ex.two.003");
         assertThat(new Destination("o.x", "two", 3, true).queue()).isEqualTo("device.o%2Ex.two.003.high");
         assertThat(Names.deviceOf("device.o%2Ex.two.003.high")).isEqualTo("o.x");
@@ -66,9 +66,9 @@ class InstanceRoutesTest {
         Map<String, Device> devices = new LinkedHashMap<>();
         List.of("far", "me")
                 .forEach(name -> devices.put(
-                        name, new Device(name, "192.0.2.1", 22, "", "", "/aion", Device.AION_PORT, 0, List.of(), "")));
+                        name, new Device(name, "192.0.2.1", 22, "", "", "/aion", Device.DEFAULT_AION_PORT, 0, List.of(), "")));
         assertThat(InstanceRoutes.of(new ServicesFile("me", false, devices, Map.of()))
-                        .devices())
+                        .otherDevices())
                 .containsExactly("far");
     }
 
@@ -83,7 +83,7 @@ class InstanceRoutesTest {
 
     @Test
     void anEmptyListEndsTheFlow() {
-        assertThat(routes.targets("loop", "done", 1)).isEmpty();
+        assertThat(routes.destinations("loop", "done", 1)).isEmpty();
         assertThat(routes.endsFlow("loop", "done")).isTrue();
         assertThat(routes.endsFlow("loop", "again")).isFalse();
         assertThat(routes.endsFlow("last", "")).isTrue();

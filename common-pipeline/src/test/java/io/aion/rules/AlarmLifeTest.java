@@ -31,7 +31,7 @@ class AlarmLifeTest {
         bench.take();
 
         assertThat(bench.act(5, Kind.SEEN, A).act(6, Kind.SEEN, A).take())
-                .<Object>extracting(Output::metadata)
+                .<Object>extracting(RuleOutput::metadata)
                 .containsExactly(
                         json(
                                 "{f: a, t: 8, alarm: {state: seen, text: 'a has 8 at {at[0]}', since: '2026-03-02T08:00:00.000Z', priority: high, value: 8, user: ann}}"));

@@ -42,10 +42,10 @@ class ArrivalOrderTest {
 
     /** The keys of what the overtaken kanban gives. The newer one has said the opposite. */
     private static List<String> overtaken(Rule alarm, boolean high) {
-        RuleRun run = new RuleRun(alarm, Map.of(), ZERO);
+        RuleRunner run = new RuleRunner(alarm, Map.of(), ZERO);
         run.receive(input(!high, 20_000), ZERO + 20_000);
         return run.receive(input(high, 0), ZERO + 60_000).stream()
-                .map(Output::key)
+                .map(RuleOutput::key)
                 .toList();
     }
 
@@ -64,6 +64,6 @@ class ArrivalOrderTest {
         ServicesFile file = ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
-        return file.rule(file.microservice("over").orElseThrow());
+        return file.createRule(file.microservice("over").orElseThrow());
     }
 }

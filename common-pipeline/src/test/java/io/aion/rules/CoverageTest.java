@@ -35,7 +35,7 @@ class CoverageTest {
         RuleBench hot =
                 bench(",heat,80\n").live(0, of("heat: 200")).live(1_000, BROKEN).until(9_000);
         assertThat(hot.takeKeys()).containsExactly("raised 0");
-        assertThat(hot.coverage().checked()).isZero();
+        assertThat(hot.coverage().checkedCount()).isZero();
     }
 
     @Test
@@ -73,7 +73,7 @@ class CoverageTest {
 
         bench.change(ALARM.replace("csv}", "csv, silence: 1h}"), HEADER + ",heat,80\n")
                 .live(20_000, of("heat: 1"));
-        assertThat(bench.until(3_000_000).coverage().checked()).isOne();
+        assertThat(bench.until(3_000_000).coverage().checkedCount()).isOne();
     }
 
     @Test

@@ -147,7 +147,7 @@ class ExpressionTest {
         Expression times =
                 new Expression("x", "[$now('[H]'), $toMillis('2026-03-02T17:00:00'), $toMillis('17:00', '[H]:[m]')]");
 
-        assertThat(times.value(Map.of(), new Scope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"), new Budget())))
+        assertThat(times.evaluateToJson(Map.of(), new ExpressionScope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"), new WorkBudget())))
                 .isEqualTo(List.of("17", RuleBench.ZERO, RuleBench.ZERO));
     }
 
@@ -194,12 +194,12 @@ class ExpressionTest {
 
     private static @Nullable Object value(String text) {
         return new Expression("x", text)
-                .value(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new Budget()));
+                .evaluateToJson(KANBAN.metadata(), new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
     }
 
     private static boolean holds(String text) {
         return new Expression("x", text)
-                .holds(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new Budget()));
+                .isTrue(KANBAN.metadata(), new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
     }
 
     private static void refuses(String text, String reason) {

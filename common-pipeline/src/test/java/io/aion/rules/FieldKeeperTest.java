@@ -42,7 +42,7 @@ class FieldKeeperTest {
                 .live(2, "{m: b, v: 2}");
 
         assertThat(bench.take())
-                .<Object>extracting(Output::metadata)
+                .<Object>extracting(RuleOutput::metadata)
                 .containsExactly(
                         json("{m: a, v: 1, order: '007', most: 7.5, door: {open: false}}"),
                         json("{m: b, v: 2, order: null, most: 7.5, door: {open: false}}"));

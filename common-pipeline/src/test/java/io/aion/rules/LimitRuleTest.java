@@ -33,7 +33,7 @@ class LimitRuleTest {
                 .live(0, of("p2", "heat: 90, bar: 1.5"));
 
         assertThat(bench.take())
-                .<Object>extracting(Output::metadata)
+                .<Object>extracting(RuleOutput::metadata)
                 .containsExactly(
                         json(
                                 "{machine: {name: p1}, tag: heat, value: 90, side: high, low: null, high: 80.0, alarm: {state: raised,"
@@ -168,9 +168,9 @@ class LimitRuleTest {
         for (int machine = 0; machine < 500; machine++) {
             bench.live(0, of("p" + machine, high));
         }
-        int further = 500 - LimitRule.MAX_TAGS / 100;
+        int further = 500 - LimitRule.MAX_ACTIVE_ALARMS / 100;
         assertThat(bench.take("tag"))
-                .hasSize(LimitRule.MAX_TAGS + further)
+                .hasSize(LimitRule.MAX_ACTIVE_ALARMS + further)
                 .filteredOn("(further tags)"::equals)
                 .hasSize(further);
 

@@ -44,7 +44,7 @@ class LimitTermsTest {
 
         assertThat(bench.live(0, broken).live(6_000, broken).until(20_000).take("tag"))
                 .containsExactlyInAnyOrder("w.1", "code", "M1.0", "M1.1");
-        assertThat(bench.coverage().checked()).isZero();
+        assertThat(bench.coverage().checkedCount()).isZero();
         assertThat(bench.live(21_000, "{w: 4, code: 0, M1_0: false, M1_1: false}")
                         .raised())
                 .extracting(alarm -> alarm.by().get("tag"))
@@ -65,7 +65,7 @@ class LimitTermsTest {
     void aTrendFindsTheBitOfAWord() {
         Map<String, Object> reading = Map.of("w", 8L, "machine", Map.of("minor", Map.of("v", 1L)));
 
-        assertThat(Stream.of("w.3", "w bit 2", "machine.minor.v.0", "v.0").map(tag -> TagValues.at(reading, tag)))
+        assertThat(Stream.of("w.3", "w bit 2", "machine.minor.v.0", "v.0").map(tag -> TagValues.valueAt(reading, tag)))
                 .containsExactly(true, false, true, null);
     }
 

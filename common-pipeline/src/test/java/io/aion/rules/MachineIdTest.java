@@ -59,9 +59,9 @@ class MachineIdTest {
                 Path.of(getClass().getResource("unit-alarms-04ca906f.json").toURI());
         RuleBench.json(Files.readString(written)).forEach((rule, entries) -> {
             RuleBench bench = new RuleBench(rule);
-            Metadata.object(entries)
+            Metadata.asObject(entries)
                     .forEach((name, value) ->
-                            bench.state.put(name, new StateEntry(Metadata.object(value), StateEntry.NEVER, false)));
+                            bench.state.put(name, new StateEntry(Metadata.asObject(value), StateEntry.NEVER, false)));
 
             units(bench.change(rule + UNITS, LIST), 5_000, 200).until(100_000);
 

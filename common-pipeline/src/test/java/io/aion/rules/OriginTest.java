@@ -144,9 +144,9 @@ class OriginTest {
                 Path.of(getClass().getResource("mqtt-alarms-9444abe7.json").toURI());
         RuleBench.json(Files.readString(written)).forEach((title, entries) -> {
             RuleBench bench = new RuleBench(WHEN);
-            Metadata.object(entries)
+            Metadata.asObject(entries)
                     .forEach((name, value) ->
-                            bench.state.put(name, new StateEntry(Metadata.object(value), StateEntry.NEVER, false)));
+                            bench.state.put(name, new StateEntry(Metadata.asObject(value), StateEntry.NEVER, false)));
 
             feed(bench.change((title.startsWith("when") ? WHEN : LIMITS) + PRESSES, LIST), TOPIC, 10_000, 200)
                     .until(900_000);

@@ -27,7 +27,7 @@ class PlantTimeTest {
                         json(
                                 "{start: '2026-10-24T22:00:00.000Z', end: '2026-10-25T23:00:00.000Z', day: '2026-10-25', seconds: 90000}"));
         assertThat(RuleBench.rule("window: {cron: '0 6,14,22 * * *', fields: {v: [count]}}" + BERLIN)
-                        .maxDelay())
+                        .maxDelayMillis())
                 .isEqualTo(9 * HOUR);
     }
 

@@ -19,9 +19,9 @@ final class RuleBench {
     static final long ZERO = Instant.parse("2026-03-02T08:00:00Z").toEpochMilli();
 
     final RuleState state = new RuleState();
-    private final List<Output> outputs = new ArrayList<>();
+    private final List<RuleOutput> outputs = new ArrayList<>();
     private Rule rule;
-    private Limits limits = Limits.NONE;
+    private LimitTable limits = LimitTable.NONE;
     private long now;
     private long writes;
     /** By how much the device's clock is wrong. */
@@ -45,7 +45,7 @@ final class RuleBench {
     static Rule rule(String yaml) {
         ParsedServices parsed = parse(yaml);
         ServicesFile file = parsed.file().orElseThrow(() -> new AssertionError(parsed.faults()));
-        return file.rule(file.microservice("a").orElseThrow());
+        return file.createRule(file.microservice("a").orElseThrow());
     }
 
     static Kanban kanban(String yaml) {
@@ -81,7 +81,7 @@ final class RuleBench {
     }
 
     RuleBench act(long time, OperatorAction action) {
-        return until(time).send(action.kanban(), "", time);
+        return until(time).send(action.toKanban(), "", time);
     }
 
     /** Erases what has this text in it. */
@@ -103,7 +103,7 @@ final class RuleBench {
     }
 
     List<KeptFields> kept() {
-        return rule.kept(state);
+        return rule.keptFields(state);
     }
 
     RuleBench send(Kanban kanban, String sender, long time) {
@@ -120,8 +120,8 @@ final class RuleBench {
     }
 
     RuleBench until(long time) {
-        while (state.nextTime() <= ZERO + time) {
-            apply(rule.wake(state, state.nextName(), state.nextTime()));
+        while (state.nextDueTime() <= ZERO + time) {
+            apply(rule.wake(state, state.nextDueName(), state.nextDueTime()));
         }
         now = time;
         return this;
@@ -138,7 +138,7 @@ final class RuleBench {
         ServicesFile file = parse(yaml).file().orElseThrow();
         limits = LimitsFile.of("limits.csv", csv.getBytes(StandardCharsets.UTF_8))
                 .limits();
-        rule = file.rule(file.microservice("a").orElseThrow(), limits);
+        rule = file.createRule(file.microservice("a").orElseThrow(), limits);
         apply(rule.start(state, ZERO + now));
         return this;
     }
@@ -153,8 +153,8 @@ final class RuleBench {
     }
 
     /** The outputs since the last call. */
-    List<Output> take() {
-        List<Output> taken = List.copyOf(outputs);
+    List<RuleOutput> take() {
+        List<RuleOutput> taken = List.copyOf(outputs);
         outputs.clear();
         return taken;
     }

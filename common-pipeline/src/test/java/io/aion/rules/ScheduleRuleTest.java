@@ -14,11 +14,11 @@ class ScheduleRuleTest {
 
     @Test
     void itSendsOnceForTheTimesThatTheDeviceSleptThrough() {
-        RuleRun run = new RuleRun(
+        RuleRunner run = new RuleRunner(
                 RuleBench.rule("schedule: {cron: 0 6 * * *, timeZone: Asia/Tokyo}"), Map.of(), RuleBench.ZERO);
 
-        assertThat(run.advance(run.nextTime().orElseThrow() - 1)).isEmpty();
-        assertThat(run.advance(run.nextTime().orElseThrow()))
+        assertThat(run.advance(run.nextDueTime().orElseThrow() - 1)).isEmpty();
+        assertThat(run.advance(run.nextDueTime().orElseThrow()))
                 .extracting(output -> output.metadata().toString())
                 .containsExactly("{schedule={time=2026-03-02T21:00:00.000Z, previous=2026-03-01T21:00:00.000Z}}");
         assertThat(run.advance(RuleBench.ZERO + 100 * HOUR))
@@ -58,8 +58,8 @@ class ScheduleRuleTest {
 
     private static List<String> times(String cron, String from) {
         Rule rule = RuleBench.rule("schedule: {cron: '" + cron + "', timeZone: Europe/Berlin}");
-        RuleRun run = new RuleRun(rule, Map.of(), Instant.parse(from).toEpochMilli());
-        return Stream.generate(() -> run.advance(run.nextTime().orElseThrow()).getFirst())
+        RuleRunner run = new RuleRunner(rule, Map.of(), Instant.parse(from).toEpochMilli());
+        return Stream.generate(() -> run.advance(run.nextDueTime().orElseThrow()).getFirst())
                 .limit(3)
                 .map(output -> Instant.ofEpochMilli(output.time()).toString())
                 .toList();

@@ -41,7 +41,7 @@ class WrongClockTest {
                 assertThat(bench.until(200 * MINUTE).take().stream()
                                 .filter(output -> output.key().equals("default"))
                                 .mapToLong(output -> Metadata.getLong(
-                                        Metadata.object(output.metadata().get("v")), "count"))
+                                        Metadata.asObject(output.metadata().get("v")), "count"))
                                 .sum())
                         .as(spans)
                         .isEqualTo(100);
@@ -102,8 +102,8 @@ class WrongClockTest {
         List<Long> sent = new ArrayList<>();
         for (long time : clock) {
             state.apply(rule.start(state, RuleBench.ZERO + time));
-            if (state.nextTime() <= RuleBench.ZERO + time) {
-                Step step = rule.wake(state, state.nextName(), RuleBench.ZERO + time);
+            if (state.nextDueTime() <= RuleBench.ZERO + time) {
+                Step step = rule.wake(state, state.nextDueName(), RuleBench.ZERO + time);
                 state.apply(step);
                 step.outputs().forEach(output -> sent.add(output.time() - RuleBench.ZERO));
             }

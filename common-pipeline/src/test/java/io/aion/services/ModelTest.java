@@ -193,8 +193,8 @@ class ModelTest {
                 """);
         NamedQueues queues = NamedQueues.of(a).orElseThrow();
         assertThat(queues.virtualHost()).contains("vision/one");
-        assertThat(queues.origin()).contains("in");
-        assertThat(queues.written()).containsExactly("out", "log");
+        assertThat(queues.workQueue()).contains("in");
+        assertThat(queues.outputQueues()).containsExactly("out", "log");
         assertThat(queues.toString()).doesNotContain("u:p");
         assertThat(NamedQueues.of(only("microservices: {a: {env: {QUEUE_ORIGIN: ''}}}")))
                 .isEmpty();

@@ -98,7 +98,7 @@ class SavedFormsTest {
     void whatOtherToolsCallAKeyIsSuggestedByThatName() {
         for (Shape.Group group : ServicesKeys.GROUPS) {
             for (Key key : group.keys()) {
-                for (String other : key.alsoCalled()) {
+                for (String other : key.synonyms()) {
                     assertThat(suggested(group, other))
                             .as("%s in %s", other, group.title())
                             .contains("did you mean " + key.name() + "?");
@@ -112,6 +112,6 @@ class SavedFormsTest {
         ScalarNode value = new ScalarNode(Tag.STR, "x", null, null, ScalarStyle.PLAIN);
         Entry entry = new Entry(written, FilePosition.START, value);
         UnknownKey.report(entry, group, List.of(entry), faults);
-        return faults.inOrder().toString();
+        return faults.sorted().toString();
     }
 }

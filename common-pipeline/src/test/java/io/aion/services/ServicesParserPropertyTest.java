@@ -3,7 +3,7 @@ package io.aion.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.SampleFiles.Sample;
-import io.aion.services.change.Changes;
+import io.aion.services.change.ServicesDiff;
 import io.aion.services.parser.ServicesParser;
 import io.aion.testing.Seeds;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,7 @@ class ServicesParserPropertyTest {
                 assertThat(fault.message()).isNotEmpty();
             });
             parsed.file()
-                    .ifPresent(file -> assertThat(Changes.between(file, file)).isEmpty());
+                    .ifPresent(file -> assertThat(ServicesDiff.between(file, file)).isEmpty());
             return !errors;
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(e + "\nThe file:\n" + text, e);

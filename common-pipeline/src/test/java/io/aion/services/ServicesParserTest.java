@@ -68,7 +68,7 @@ class ServicesParserTest {
         }
         ParsedServices parsed = ServicesParser.parse(text.toString().getBytes(StandardCharsets.UTF_8), "f");
         assertThat(parsed.file()).isEmpty();
-        assertThat(parsed.faults()).hasSize(Faults.MAX + 1);
+        assertThat(parsed.faults()).hasSize(Faults.MAX_PER_SEVERITY + 1);
         assertThat(parsed.faults().getLast().message()).isEqualTo("and 500 more errors");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.services.ShowItem.FieldPath;
 import io.aion.services.UserPage.Access;
 import io.aion.services.change.Change;
-import io.aion.services.change.Changes;
+import io.aion.services.change.ServicesDiff;
 import io.aion.services.keys.UserPageKeys;
 import io.aion.services.parser.ServicesParser;
 import io.aion.services.shape.Key;
@@ -84,7 +84,7 @@ class UserPageTest {
                         2048,
                         "Desk",
                         List.of(new ShowItem.Alarms(List.of()))));
-        assertThat(Changes.between(file("  desk: {port: 8100}"), all))
+        assertThat(ServicesDiff.between(file("  desk: {port: 8100}"), all))
                 .extracting(Change::key)
                 .containsExactlyElementsOf(
                         UserPageKeys.PAGE.keys().stream().map(Key::name).toList());

@@ -21,7 +21,7 @@ public final class TimeParameter {
     /** Parses a value, or returns empty if it is invalid. */
     public static Optional<Instant> read(String value, Instant now) {
         if (AGO.matcher(value).matches()) {
-            return Optional.of(now.minus(TimeSpans.read(value)));
+            return Optional.of(now.minus(TimeSpans.parse(value)));
         }
         try {
             return Optional.of(OffsetDateTime.parse(value).toInstant());

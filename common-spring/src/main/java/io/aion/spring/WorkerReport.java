@@ -71,9 +71,9 @@ public record WorkerReport(
          */
         public Optional<String> upgradeFault(ServicesFile part) {
             return Optional.ofNullable(failedUpgrade)
-                    .filter(failed -> part.aionId().orElse("installed").equals(failed.id()))
+                    .filter(failed -> part.releaseId().orElse("installed").equals(failed.id()))
                     .map(failed -> "can't run the AION in "
-                            + (part.aionId().isEmpty() ? "its package" : part.aionArchives()) + ": " + failed.reason());
+                            + (part.releaseId().isEmpty() ? "its package" : part.aionArchives()) + ": " + failed.reason());
         }
     }
 

@@ -33,7 +33,7 @@ record DelayingLaunchResolver(
     @Override
     public ResolvedLaunch resolve(ServicesFile file, Microservice service, int number) {
         ResolvedLaunch resolved = launches.resolve(file, service, number);
-        if (resolved.launch().isPresent() && service.hasQueue() && !service.takesBatches()) {
+        if (resolved.launch().isPresent() && service.hasQueue() && !service.acceptsBatches()) {
             // Empty until AION has read the queues from RabbitMQ.
             Optional<Set<String>> marked = batches.marked();
             if (marked.isEmpty()) {

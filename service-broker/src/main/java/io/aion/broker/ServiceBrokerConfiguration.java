@@ -327,7 +327,7 @@ public class ServiceBrokerConfiguration {
      */
     private static List<Fault> warnings(
             SplitFile split, ServiceBrokerProperties properties, TopologyReconciler topology, LaunchResolver launches) {
-        ServicesFile services = split.own().orElseThrow();
+        ServicesFile services = split.masterFile().orElseThrow();
         Map<String, Long> unread = topology.queues().stream()
                 .filter(queue -> queue.consumers() == 0)
                 .collect(Collectors.toMap(QueueState::name, QueueState::messages));

@@ -74,7 +74,7 @@ class RuleConfiguration {
                             AionMeter.LIMITS.gauge(
                                     registry, () -> coverage.get().limits(), rule),
                             AionMeter.LIMITS_CHECKED.gauge(
-                                    registry, () -> coverage.get().checked(), rule));
+                                    registry, () -> coverage.get().checkedCount(), rule));
                 });
         return () -> meters.update(watch.current().keySet());
     }

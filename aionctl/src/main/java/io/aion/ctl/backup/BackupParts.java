@@ -1,6 +1,6 @@
 package io.aion.ctl.backup;
 
-import io.aion.services.Expansion;
+import io.aion.services.VariableExpansion;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import java.io.IOException;
@@ -102,10 +102,10 @@ final class BackupParts {
         List<Path> databases = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
             String url = service.readyMade()
-                    .map(config -> config.values().get("url"))
+                    .map(config -> config.scalarValues().get("url"))
                     .orElse("");
             for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
-                String expandedUrl = Expansion.expand(url, instanceVariables(device, file, service, instanceNumber));
+                String expandedUrl = VariableExpansion.expand(url, instanceVariables(device, file, service, instanceNumber));
                 if (!expandedUrl.startsWith(SQLITE_URL_PREFIX)) {
                     continue;
                 }
@@ -132,7 +132,7 @@ final class BackupParts {
                 "DEVICE_NAME", file.deviceName(),
                 "SERVICE_NAME", service.name(),
                 "MS_NUMBER", Integer.toString(instanceNumber)));
-        service.env().forEach((name, value) -> variables.put(name, Expansion.expand(value, variables)));
+        service.env().forEach((name, value) -> variables.put(name, VariableExpansion.expand(value, variables)));
         return variables;
     }
 

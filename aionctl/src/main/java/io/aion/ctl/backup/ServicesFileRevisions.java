@@ -48,7 +48,7 @@ record ServicesFileRevisions(DeviceFolders device) {
         List<Path> candidates = new ArrayList<>();
         for (Path revision : listNewestFirst()) {
             byte[] text = read(revision);
-            Optional<String> folder = ServicesParser.parse(text, "").file().flatMap(ServicesFile::aionFolder);
+            Optional<String> folder = ServicesParser.parse(text, "").file().flatMap(ServicesFile::releaseFolder);
             if (folder.isPresent()) {
                 DeviceFolders.listSorted(device.servicesDir().resolve(folder.get())).stream()
                         .filter(file -> file.toString().endsWith(ARCHIVE_SUFFIX))

@@ -55,7 +55,7 @@ public record BackupPod(Kubectl kubectl) {
     public String backup(String passphrase, List<String> arguments, OutputStream file) throws IOException {
         // Verify a checksum, because kubectl can report success although the output is truncated.
         String script = "cd /var/tmp && " + AIONCTL_COMMAND + " \"$@\" >file && sha256sum file >&2 && cat file";
-        MessageDigest digest = ContentHash.digest("SHA-256");
+        MessageDigest digest = ContentHash.newDigest("SHA-256");
         String stderr = runInPod(script, arguments, lineAsStream(passphrase), new DigestOutputStream(file, digest));
         String checksumLine = "\n" + HexFormat.of().formatHex(digest.digest()) + "  file";
         if (!stderr.contains(checksumLine)) {

@@ -18,8 +18,8 @@ public final class TimeArguments {
      */
     public static Instant parse(String option, String text, Instant now) {
         // The text is an age if it passes the validation rule for time spans.
-        if (TimeSpans.RULE.problem(text).isEmpty()) {
-            return now.minus(TimeSpans.read(text));
+        if (TimeSpans.FORMAT.problem(text).isEmpty()) {
+            return now.minus(TimeSpans.parse(text));
         }
         try {
             return OffsetDateTime.parse(text).toInstant();

@@ -23,8 +23,8 @@ final class ReadyMadeCopy {
 
     /** Validates the connector's name and the other options, and returns the errors. */
     static List<String> validate(String readyMade, String language, String template) {
-        List<String> names = ReadyMadeCatalog.programs();
-        if (ReadyMadeCatalog.has(readyMade, Trait.RULE)) {
+        List<String> names = ReadyMadeCatalog.programNames();
+        if (ReadyMadeCatalog.hasTrait(readyMade, Trait.RULE)) {
             return List.of(
                     "'" + readyMade + "' is a rule, and has no program to copy; --from takes " + String.join(", ", names));
         }
@@ -54,7 +54,7 @@ final class ReadyMadeCopy {
     /** Returns the copy's entry for services.yml. The first line is not indented. */
     static List<String> entryLines(String name, String readyMade) {
         return List.of(
-                MicroserviceAppender.key(name) + ":",
+                MicroserviceAppender.toYamlKey(name) + ":",
                 "  " + commandLine(name),
                 "  readyMade:",
                 "    " + ReadyMadeKeys.example(readyMade));

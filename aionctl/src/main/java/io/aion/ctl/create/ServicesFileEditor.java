@@ -65,14 +65,14 @@ final class ServicesFileEditor {
     boolean isReadyMade(String name, String readyMade) {
         return parsed.file()
                 .flatMap(services -> services.microservice(name))
-                .flatMap(service -> service.readyMadeProgram())
+                .flatMap(service -> service.builtInConnector())
                 .equals(Optional.of(readyMade));
     }
 
     /** Returns the default entry for services.yml. The first line is not indented. */
     static List<String> defaultEntryLines(String name, Language language) {
         List<String> lines = new ArrayList<>(List.of(
-                MicroserviceAppender.key(name) + ":", "  command: [./" + name + "/run]", STARTUP_LINE, "  always: yes"));
+                MicroserviceAppender.toYamlKey(name) + ":", "  command: [./" + name + "/run]", STARTUP_LINE, "  always: yes"));
         if (language == Language.PYTHON) {
             lines.add("  fromFolder: yes   # on Kubernetes. Remove it to use an image of its own");
         }

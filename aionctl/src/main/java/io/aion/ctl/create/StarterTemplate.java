@@ -93,7 +93,7 @@ enum StarterTemplate {
     List<String> entryLines(String name) {
         return Stream.concat(
                         Stream.of(
-                                MicroserviceAppender.key(name) + ":",
+                                MicroserviceAppender.toYamlKey(name) + ":",
                                 "  command: [./" + name + "/run]",
                                 ServicesFileEditor.STARTUP_LINE,
                                 "  always: yes"),

@@ -105,13 +105,13 @@ public final class PickController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void mute(@PathVariable String id, @RequestBody(required = false) @Nullable Map<String, String> body) {
         String duration = body == null ? "" : Objects.requireNonNullElse(body.get("for"), "");
-        if (!duration.isEmpty() && !TimeSpans.RULE.pattern().matcher(duration).matches()) {
+        if (!duration.isEmpty() && !TimeSpans.FORMAT.pattern().matcher(duration).matches()) {
             throw ProblemException.badRequest(
                     "for must be a length of time such as 90s, 30m, 12h or 7d, not \"" + duration + "\"");
         }
         long until = duration.isEmpty()
                 ? MessageGroup.MUTED_FOREVER
-                : clock.millis() + TimeSpans.read(duration).toMillis();
+                : clock.millis() + TimeSpans.parse(duration).toMillis();
         updatePick(id, changes -> changes.mute(id, until));
     }
 

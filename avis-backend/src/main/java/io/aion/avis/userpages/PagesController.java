@@ -9,7 +9,7 @@ import io.aion.avis.userpages.show.AlarmHistory;
 import io.aion.avis.userpages.show.ShownThings;
 import io.aion.catalog.Trait;
 import io.aion.lists.LimitsReader;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.ShowItem;
@@ -107,8 +107,8 @@ public final class PagesController {
                                     .orElse("")
                             instanceof Map<?, ?> inlineMachines
                     ? inlineMachines.keySet()
-                    : LimitsReader.machines(pages.dependencies().servicesDir(), connector);
-            machineNames.forEach(name -> machines.add(new Machine(connector.name(), Limits.MACHINE, name.toString())));
+                    : LimitsReader.readMachineNames(pages.dependencies().servicesDir(), connector);
+            machineNames.forEach(name -> machines.add(new Machine(connector.name(), LimitTable.MACHINE_FIELD, name.toString())));
         }
         pages.things()
                 .forEach((repeat, things) -> things.all()

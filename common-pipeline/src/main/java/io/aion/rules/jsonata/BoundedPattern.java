@@ -21,7 +21,7 @@ final class BoundedPattern extends JFunction {
     BoundedPattern(Pattern pattern) {
         // "<x:o>" is the function's signature in JSONata's notation: it takes any value and returns an object.
         super(
-                (_, arguments) -> arguments.getFirst() instanceof String text ? next(matcher(pattern, text)) : null,
+                (_, arguments) -> arguments.getFirst() instanceof String text ? nextMatch(countingMatcher(pattern, text)) : null,
                 "<x:o>");
         this.pattern = pattern;
     }
@@ -31,9 +31,9 @@ final class BoundedPattern extends JFunction {
      *
      * @param search a regular expression or a literal string
      */
-    static Matcher find(@Nullable Object search, String text) {
+    static Matcher matcherFor(@Nullable Object search, String text) {
         return switch (search) {
-            case BoundedPattern bounded -> matcher(bounded.pattern, text);
+            case BoundedPattern bounded -> countingMatcher(bounded.pattern, text);
             case String literal -> Pattern.compile(literal, Pattern.LITERAL).matcher(text);
             case null, default ->
                 throw new UncomputableException("only a text or a regular expression such as /a+/ can be searched for");
@@ -41,7 +41,7 @@ final class BoundedPattern extends JFunction {
     }
 
     /** Converts a match to the result format of {@code $match}. */
-    static Map<String, Object> describe(MatchResult match) {
+    static Map<String, Object> toMatchObject(MatchResult match) {
         List<@Nullable String> groups = new ArrayList<>();
         for (int i = 1; i <= match.groupCount(); i++) {
             groups.add(match.group(i));
@@ -57,19 +57,19 @@ final class BoundedPattern extends JFunction {
      * Returns the next match in JSONata's matcher format, or null if there is none. The result's function {@code next}
      * continues the search.
      */
-    private static @Nullable Map<String, Object> next(Matcher matcher) {
+    private static @Nullable Map<String, Object> nextMatch(Matcher matcher) {
         if (!matcher.find()) {
             return null;
         }
-        Map<String, Object> fields = describe(matcher);
+        Map<String, Object> fields = toMatchObject(matcher);
         fields.remove("index");
         fields.put("start", matcher.start());
         fields.put("end", matcher.end());
-        fields.put("next", new JFunction((_, _) -> next(matcher), null));
+        fields.put("next", new JFunction((_, _) -> nextMatch(matcher), null));
         return fields;
     }
 
-    private static Matcher matcher(Pattern pattern, String text) {
+    private static Matcher countingMatcher(Pattern pattern, String text) {
         return pattern.matcher(new CountedText(text, CallContext.current()));
     }
 

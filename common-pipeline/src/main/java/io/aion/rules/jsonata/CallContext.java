@@ -14,20 +14,20 @@ public final class CallContext {
     private static final ScopedValue<CallContext> CURRENT = ScopedValue.newInstance();
 
     /** The maximum number of character reads, which is enough to scan the longest string of a kanban several times. */
-    private static final int MAX_READS = 20_000_000;
+    private static final int MAX_CHARACTER_READS = 20_000_000;
 
-    final long time;
+    final long eventTime;
     final ZoneId zone;
-    private int reads;
+    private int characterReads;
 
     /**
      * Creates the context for one evaluation.
      *
-     * @param time the value of {@code $millis()}
+     * @param eventTime the value of {@code $millis()}
      * @param zone the default time zone; {@link java.time.ZoneOffset#UTC} if the file has none
      */
-    public CallContext(long time, ZoneId zone) {
-        this.time = time;
+    public CallContext(long eventTime, ZoneId zone) {
+        this.eventTime = eventTime;
         this.zone = zone;
     }
 
@@ -45,8 +45,8 @@ public final class CallContext {
 
     /** Counts one character read by a regular expression. */
     void countRead() {
-        if (++reads > MAX_READS) {
-            throw new UncomputableException("a regular expression takes more than " + MAX_READS
+        if (++characterReads > MAX_CHARACTER_READS) {
+            throw new UncomputableException("a regular expression takes more than " + MAX_CHARACTER_READS
                     + " steps; say where each part ends, as in [^,]* instead of .*");
         }
     }

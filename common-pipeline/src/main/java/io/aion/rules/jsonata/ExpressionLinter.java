@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class ExpressionLinter {
 
     /** The hint on how to quote a field name. */
-    public static final String BACKTICKS =
+    public static final String BACKTICKS_HINT =
             "a field with a space or a sign in its name needs backticks, as in: `Motor State`";
 
     /** Spaces and symbols from Japanese keyboards and word processors, which JSONata treats as letters. */
@@ -28,35 +28,35 @@ public final class ExpressionLinter {
      * @param offset the character position, from 0
      * @param message the text to follow the setting's name, such as "compares the result of a comparison"
      */
-    public record Mistake(int offset, String message, String hint) {}
+    public record Finding(int offset, String message, String hint) {}
 
     private final String text;
     /**
      * The names of the defined variables, without their leading dollar sign. {@code $}, {@code $$} and {@code $sender}
      * are predefined.
      */
-    private final Set<String> bound = new HashSet<>(Set.of("", "$", "sender"));
+    private final Set<String> definedVariables = new HashSet<>(Set.of("", "$", "sender"));
 
-    private final Set<Mistake> found = new LinkedHashSet<>();
+    private final Set<Finding> findings = new LinkedHashSet<>();
 
     private ExpressionLinter(String text) {
         this.text = text;
     }
 
     /** Returns the findings for a valid expression, in order of position. */
-    public static List<Mistake> lint(String text, boolean isCondition) {
+    public static List<Finding> lint(String text, boolean isCondition) {
         ExpressionLinter linter = new ExpressionLinter(text);
         Set<Symbol> nodes = SyntaxTree.nodes(Jsonata.jsonata(text));
         nodes.forEach(linter::collectVariables);
         nodes.forEach(linter::check);
-        boolean reads = nodes.stream()
+        boolean readsInput = nodes.stream()
                 .map(SyntaxTree::type)
                 .anyMatch(Set.of("name", "variable", "wildcard", "descendant")::contains);
-        if (isCondition && !reads && linter.found.isEmpty() && !text.strip().matches("true|false")) {
-            return List.of(new Mistake(0, "names no field, so it is the same for each kanban", BACKTICKS));
+        if (isCondition && !readsInput && linter.findings.isEmpty() && !text.strip().matches("true|false")) {
+            return List.of(new Finding(0, "names no field, so it is the same for each kanban", BACKTICKS_HINT));
         }
-        return linter.found.stream()
-                .sorted(Comparator.comparingInt(Mistake::offset))
+        return linter.findings.stream()
+                .sorted(Comparator.comparingInt(Finding::offset))
                 .toList();
     }
 
@@ -67,10 +67,10 @@ public final class ExpressionLinter {
     private void collectVariables(Symbol node) {
         switch (SyntaxTree.type(node)) {
             case "bind", "lambda" ->
-                SyntaxTree.children(node, "lhs", "arguments").forEach(name -> bound.add(SyntaxTree.value(name)));
-            case "index" -> bound.add(SyntaxTree.value(node));
+                SyntaxTree.children(node, "lhs", "arguments").forEach(name -> definedVariables.add(SyntaxTree.value(name)));
+            case "index" -> definedVariables.add(SyntaxTree.value(node));
             default ->
-                Stream.of(node.focus, node.index).filter(Objects::nonNull).forEach(name -> bound.add(name.toString()));
+                Stream.of(node.focus, node.index).filter(Objects::nonNull).forEach(name -> definedVariables.add(name.toString()));
         }
     }
 
@@ -79,8 +79,8 @@ public final class ExpressionLinter {
         switch (SyntaxTree.type(node)) {
             case "variable" -> {
                 // A built-in function such as $sum is a variable too, and evaluates to a value on its own.
-                if (!bound.contains(value) && Jsonata.jsonata("$" + value).evaluate(null) == null) {
-                    found.add(new Mistake(
+                if (!definedVariables.contains(value) && Jsonata.jsonata("$" + value).evaluate(null) == null) {
+                    findings.add(new Finding(
                             Math.max(0, SyntaxTree.position(node) - value.length() - 1),
                             "uses $" + value + ", which has no value",
                             "a field has no dollar sign: " + value));
@@ -89,10 +89,10 @@ public final class ExpressionLinter {
             case "name" -> {
                 if (LOOKS_LIKE_SYNTAX.matcher(value).find()
                         && Stream.of("`", "\"", "'").noneMatch(quote -> text.contains(quote + value + quote))) {
-                    add(
+                    addFinding(
                             node,
                             "reads '" + value + "' as the name of a field",
-                            "use the spaces, signs and quotes of ASCII; " + BACKTICKS);
+                            "use the spaces, signs and quotes of ASCII; " + BACKTICKS_HINT);
                 }
             }
             case "function" -> checkCall(node);
@@ -102,42 +102,42 @@ public final class ExpressionLinter {
     }
 
     private void checkCall(Symbol node) {
-        String field = SyntaxTree.field(SyntaxTree.children(node, "procedure").getFirst());
+        String field = SyntaxTree.fieldPath(SyntaxTree.children(node, "procedure").getFirst());
         // Calling the field 'next' is valid, because JSONata's regular expression matches have a function of that name.
         if (!field.isEmpty() && !field.equals("next")) {
-            add(node, "calls the field " + field + " like a function", "a function begins with $; " + BACKTICKS);
+            addFinding(node, "calls the field " + field + " like a function", "a function begins with $; " + BACKTICKS_HINT);
         }
         List<Symbol> arguments = SyntaxTree.children(node, "arguments");
         // The number of arguments with which the call ends in a time zone, or -1 for a function that takes none.
-        int withZone = Map.of("now", 2, "fromMillis", 3).getOrDefault(SyntaxTree.calledName(node), -1);
-        if (arguments.size() == withZone && isText(arguments.getLast())) {
+        int arityWithZone = Map.of("now", 2, "fromMillis", 3).getOrDefault(SyntaxTree.calledName(node), -1);
+        if (arguments.size() == arityWithZone && isStringLiteral(arguments.getLast())) {
             try {
-                TimeFunctions.zone(SyntaxTree.value(arguments.getLast()));
+                TimeFunctions.parseZone(SyntaxTree.value(arguments.getLast()));
             } catch (UncomputableException e) {
-                add(arguments.getLast(), "names an unknown time zone", e.getError());
+                addFinding(arguments.getLast(), "names an unknown time zone", e.getError());
             }
         }
     }
 
-    private void checkOperands(Symbol node, String op, List<Symbol> sides) {
-        boolean hasText = sides.stream().anyMatch(ExpressionLinter::isText);
-        boolean compares = Comparison.OPERATORS.contains(op);
+    private void checkOperands(Symbol node, String operator, List<Symbol> operands) {
+        boolean hasStringLiteral = operands.stream().anyMatch(ExpressionLinter::isStringLiteral);
+        boolean isComparison = StrictComparison.OPERATORS.contains(operator);
         // A string literal is suspicious beside any operator except '&', unless it is compared with a non-literal.
-        if (hasText && (op.equals("and") || op.equals("or"))) {
-            add(node, "has only a text on one side of '" + op + "'", "as in: state in ['jam', 'fault']; " + BACKTICKS);
-        } else if (hasText && (compares ? sides.stream().allMatch(ExpressionLinter::isLiteral) : !op.equals("&"))) {
-            add(node, "uses '" + op + "' on a text in quotes, not on a field", BACKTICKS);
-        } else if (op.matches("[<>]=?") && Comparison.OPERATORS.contains(SyntaxTree.operator(sides.getFirst()))) {
-            add(node, "compares the result of a comparison", "as in: 2 < x and x < 8");
+        if (hasStringLiteral && (operator.equals("and") || operator.equals("or"))) {
+            addFinding(node, "has only a text on one side of '" + operator + "'", "as in: state in ['jam', 'fault']; " + BACKTICKS_HINT);
+        } else if (hasStringLiteral && (isComparison ? operands.stream().allMatch(ExpressionLinter::isLiteral) : !operator.equals("&"))) {
+            addFinding(node, "uses '" + operator + "' on a text in quotes, not on a field", BACKTICKS_HINT);
+        } else if (operator.matches("[<>]=?") && StrictComparison.OPERATORS.contains(SyntaxTree.operator(operands.getFirst()))) {
+            addFinding(node, "compares the result of a comparison", "as in: 2 < x and x < 8");
         }
     }
 
-    private static boolean isText(Symbol node) {
+    private static boolean isStringLiteral(Symbol node) {
         return SyntaxTree.type(node).equals("string");
     }
 
-    private void add(Symbol node, String message, String hint) {
-        found.add(new Mistake(
+    private void addFinding(Symbol node, String message, String hint) {
+        findings.add(new Finding(
                 Math.max(0, SyntaxTree.position(node) - SyntaxTree.value(node).length()), message, hint));
     }
 }

@@ -8,9 +8,9 @@ import java.util.TreeSet;
 /**
  * The top-level metadata fields that an expression reads.
  *
- * @param mayLack the fields of {@code all} that are guarded by {@code $exists}, {@code ??} or {@code ?:}
+ * @param optional the fields of {@code all} that are guarded by {@code $exists}, {@code ??} or {@code ?:}
  */
-public record FieldsRead(Set<String> all, Set<String> mayLack) {
+public record FieldsRead(Set<String> all, Set<String> optional) {
 
     /**
      * Analyzes an expression.
@@ -19,23 +19,23 @@ public record FieldsRead(Set<String> all, Set<String> mayLack) {
      */
     public static FieldsRead analyze(String text) {
         Jsonata expression = Jsonata.jsonata(text);
-        Set<Symbol> optional = Corrections.apply(expression);
+        Set<Symbol> optionalNodes = JsonataCorrections.apply(expression);
         Set<Symbol> nodes = SyntaxTree.nodes(expression);
         // A path inside a step, as in parts[mm > 5], is relative to that step.
-        Set<Symbol> inner = SyntaxTree.subtree(nodes.stream()
+        Set<Symbol> nodesInSteps = SyntaxTree.subtree(nodes.stream()
                 .flatMap(node -> SyntaxTree.children(node, "steps").stream())
                 .toList());
-        FieldsRead read = new FieldsRead(new TreeSet<>(), new TreeSet<>());
+        FieldsRead fields = new FieldsRead(new TreeSet<>(), new TreeSet<>());
         nodes.stream()
-                .filter(node -> !inner.contains(node))
+                .filter(node -> !nodesInSteps.contains(node))
                 .flatMap(node -> SyntaxTree.children(node, "steps").stream().limit(1))
                 .filter(step -> SyntaxTree.type(step).equals("name"))
                 .forEach(step -> {
-                    read.all.add(SyntaxTree.value(step));
-                    if (optional.contains(step)) {
-                        read.mayLack.add(SyntaxTree.value(step));
+                    fields.all.add(SyntaxTree.value(step));
+                    if (optionalNodes.contains(step)) {
+                        fields.optional.add(SyntaxTree.value(step));
                     }
                 });
-        return read;
+        return fields;
     }
 }

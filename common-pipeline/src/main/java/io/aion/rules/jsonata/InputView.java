@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents a JSON object to the JSONata library. Values must be converted for the library ({@link Corrections#input}),
+ * Presents a JSON object to the JSONata library. Values must be converted for the library ({@link JsonataCorrections#toLibraryValue}),
  * and this view converts only the fields that an expression reads.
  */
 final class InputView extends AbstractMap<Object, Object> {
@@ -22,7 +22,7 @@ final class InputView extends AbstractMap<Object, Object> {
 
     @Override
     public @Nullable Object get(Object key) {
-        return containsKey(key) ? converted.computeIfAbsent(key, _ -> Corrections.input(source.get(key))) : null;
+        return containsKey(key) ? converted.computeIfAbsent(key, _ -> JsonataCorrections.toLibraryValue(source.get(key))) : null;
     }
 
     @Override
@@ -38,7 +38,7 @@ final class InputView extends AbstractMap<Object, Object> {
     @Override
     public Set<Entry<Object, Object>> entrySet() {
         Map<Object, Object> all = LinkedHashMap.newLinkedHashMap(size());
-        source.forEach((key, value) -> all.put(key, converted.computeIfAbsent(key, _ -> Corrections.input(value))));
+        source.forEach((key, value) -> all.put(key, converted.computeIfAbsent(key, _ -> JsonataCorrections.toLibraryValue(value))));
         return all.entrySet();
     }
 }

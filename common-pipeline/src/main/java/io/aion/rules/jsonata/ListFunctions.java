@@ -24,15 +24,15 @@ public final class ListFunctions {
      * The maximum number of nested values in one operand. Lists that contain the same inner list repeatedly take little
      * memory, but can expand to billions of values.
      */
-    private static final int MAX_COMPARED = 1_000_000;
+    private static final int MAX_COMPARED_VALUES = 1_000_000;
 
     private ListFunctions() {}
 
     /**
      * Implements {@code $sort}. The optional comparator returns whether its first argument belongs after its second.
      */
-    public static @Nullable List<Object> sort(@Nullable List<Object> list, @Nullable Object function) throws Throwable {
-        return list == null ? null : mergeSort(list, function);
+    public static @Nullable List<Object> sort(@Nullable List<Object> list, @Nullable Object comparator) throws Throwable {
+        return list == null ? null : mergeSort(list, comparator);
     }
 
     /** Implements {@code $distinct}. */
@@ -42,71 +42,71 @@ public final class ListFunctions {
         }
         Set<Object> seen = new HashSet<>();
         List<Object> unique = Utils.isSequence(list) ? Utils.createSequence() : new ArrayList<>();
-        list.stream().filter(element -> seen.add(comparable(element))).forEach(unique::add);
+        list.stream().filter(element -> seen.add(normalize(element))).forEach(unique::add);
         return unique;
     }
 
     /** Normalizes a value, so that {@code equals} matches JSONata's equality. */
-    static Object comparable(@Nullable Object value) {
-        return comparable(value, new int[1]);
+    static Object normalize(@Nullable Object value) {
+        return normalize(value, new int[1]);
     }
 
     /** Normalizes a value, and counts the nested values in the one-element array {@code count}. */
-    private static Object comparable(@Nullable Object value, int[] count) {
-        if (++count[0] > MAX_COMPARED) {
-            throw new UncomputableException("more than " + MAX_COMPARED + " values are compared at once");
+    private static Object normalize(@Nullable Object value, int[] count) {
+        if (++count[0] > MAX_COMPARED_VALUES) {
+            throw new UncomputableException("more than " + MAX_COMPARED_VALUES + " values are compared at once");
         }
         return switch (value) {
             case null -> Jsonata.NULL_VALUE;
-            case Number number -> exact(number).stripTrailingZeros();
+            case Number number -> toDecimal(number).stripTrailingZeros();
             case List<?> list ->
-                list.stream().map(element -> comparable(element, count)).toList();
+                list.stream().map(element -> normalize(element, count)).toList();
             case Map<?, ?> map ->
                 map.entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, field -> comparable(field.getValue(), count)));
+                        .collect(Collectors.toMap(Map.Entry::getKey, field -> normalize(field.getValue(), count)));
             default -> value;
         };
     }
 
     /** Compares two numbers or two strings. Returns empty for any other pair. */
-    static OptionalInt order(Object one, Object other) {
-        if (one instanceof Number a && other instanceof Number b) {
-            return OptionalInt.of(exact(a).compareTo(exact(b)));
+    static OptionalInt compare(Object first, Object second) {
+        if (first instanceof Number a && second instanceof Number b) {
+            return OptionalInt.of(toDecimal(a).compareTo(toDecimal(b)));
         }
-        return one instanceof String a && other instanceof String b
+        return first instanceof String a && second instanceof String b
                 ? OptionalInt.of(a.compareTo(b))
                 : OptionalInt.empty();
     }
 
-    private static BigDecimal exact(Number number) {
+    private static BigDecimal toDecimal(Number number) {
         return new BigDecimal(number.toString());
     }
 
     /** Sorts stably. Java's sort can't be used, because a JSONata comparator does not report equal elements. */
-    private static List<Object> mergeSort(List<Object> list, @Nullable Object function) throws Throwable {
+    private static List<Object> mergeSort(List<Object> list, @Nullable Object comparator) throws Throwable {
         if (list.size() <= 1) {
             return list;
         }
-        List<Object> front = mergeSort(list.subList(0, list.size() / 2), function);
-        List<Object> back = mergeSort(list.subList(list.size() / 2, list.size()), function);
+        List<Object> front = mergeSort(list.subList(0, list.size() / 2), comparator);
+        List<Object> back = mergeSort(list.subList(list.size() / 2, list.size()), comparator);
         List<Object> merged = new ArrayList<>(list.size());
-        int taken = 0;
+        int backIndex = 0;
         for (Object element : front) {
-            while (taken < back.size() && isAfter(element, back.get(taken), function)) {
-                merged.add(back.get(taken++));
+            while (backIndex < back.size() && isAfter(element, back.get(backIndex), comparator)) {
+                merged.add(back.get(backIndex++));
             }
             merged.add(element);
         }
-        merged.addAll(back.subList(taken, back.size()));
+        merged.addAll(back.subList(backIndex, back.size()));
         return merged;
     }
 
-    private static boolean isAfter(Object one, Object other, @Nullable Object function) throws Throwable {
-        return function == null
-                ? order(one, other)
+    private static boolean isAfter(Object first, Object second, @Nullable Object comparator) throws Throwable {
+        return comparator == null
+                ? compare(first, second)
                                 .orElseThrow(() -> new UncomputableException(
                                         "$sort needs only numbers, only texts, or a function that compares"))
                         > 0
-                : Jsonata.boolize(Functions.funcApply(function, Arrays.asList(one, other)));
+                : Jsonata.boolize(Functions.funcApply(comparator, Arrays.asList(first, second)));
     }
 }

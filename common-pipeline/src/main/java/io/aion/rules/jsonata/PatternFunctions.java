@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
 public final class PatternFunctions {
 
     /** Matches {@code $0} to {@code $99} in a replacement, and {@code $$} for a literal dollar sign. */
-    private static final Pattern REFERENCE = Pattern.compile("\\$(\\$|0|[1-9][0-9]?)");
+    private static final Pattern GROUP_REFERENCE = Pattern.compile("\\$(\\$|0|[1-9][0-9]?)");
 
     /**
-     * The maximum number of matches. Like {@link #MAX_LENGTH}, it is checked while a result is being built, because the
+     * The maximum number of matches. Like {@link #MAX_RESULT_LENGTH}, it is checked while a result is being built, because the
      * evaluator's own limits apply only to finished results.
      */
     private static final int MAX_MATCHES = 250_000;
 
-    private static final int MAX_LENGTH = 8 << 20;
+    private static final int MAX_RESULT_LENGTH = 8 << 20;
 
     private PatternFunctions() {}
 
     /** Implements {@code $contains}. */
     public static @Nullable Boolean contains(@Nullable String text, Object pattern) {
-        return text == null ? null : BoundedPattern.find(pattern, text).find();
+        return text == null ? null : BoundedPattern.matcherFor(pattern, text).find();
     }
 
     /** Implements {@code $match}. */
@@ -39,9 +39,9 @@ public final class PatternFunctions {
         if (text == null) {
             return null;
         }
-        List<Object> found = Utils.createSequence();
-        matches(text, pattern, limit).forEach(match -> found.add(BoundedPattern.describe(match)));
-        return found;
+        List<Object> results = Utils.createSequence();
+        findMatches(text, pattern, limit).forEach(match -> results.add(BoundedPattern.toMatchObject(match)));
+        return results;
     }
 
     /** Implements {@code $split}. */
@@ -51,7 +51,7 @@ public final class PatternFunctions {
         }
         List<String> parts = new ArrayList<>();
         int end = 0;
-        for (MatchResult match : matches(text, separator, limit)) {
+        for (MatchResult match : findMatches(text, separator, limit)) {
             parts.add(text.substring(end, match.start()));
             end = match.end();
         }
@@ -69,25 +69,25 @@ public final class PatternFunctions {
         }
         StringBuilder result = new StringBuilder();
         int end = 0;
-        for (MatchResult match : matches(text, pattern, limit)) {
+        for (MatchResult match : findMatches(text, pattern, limit)) {
             result.append(text, end, match.start());
             if (replacement instanceof String template) {
                 // A literal pattern has no groups, so its replacement is literal too.
                 result.append(
                         pattern instanceof String
                                 ? template
-                                : REFERENCE
+                                : GROUP_REFERENCE
                                         .matcher(template)
                                         .replaceAll(reference ->
-                                                Matcher.quoteReplacement(group(reference.group(1), match))));
-            } else if (Functions.funcApply(replacement, List.of(BoundedPattern.describe(match)))
+                                                Matcher.quoteReplacement(resolveGroup(reference.group(1), match))));
+            } else if (Functions.funcApply(replacement, List.of(BoundedPattern.toMatchObject(match)))
                     instanceof String computed) {
                 result.append(computed);
             } else {
                 throw new UncomputableException("the function in $replace must give a text");
             }
-            if (result.length() > MAX_LENGTH) {
-                throw new UncomputableException("$replace makes a text longer than " + MAX_LENGTH);
+            if (result.length() > MAX_RESULT_LENGTH) {
+                throw new UncomputableException("$replace makes a text longer than " + MAX_RESULT_LENGTH);
             }
             end = match.end();
         }
@@ -95,7 +95,7 @@ public final class PatternFunctions {
     }
 
     /** Resolves a group reference. With fewer than 12 groups, {@code $12} means group 1 followed by "2". */
-    private static String group(String reference, MatchResult match) {
+    private static String resolveGroup(String reference, MatchResult match) {
         if (reference.equals("$")) {
             return reference;
         }
@@ -103,26 +103,26 @@ public final class PatternFunctions {
         if (number <= match.groupCount()) {
             return Objects.requireNonNullElse(match.group(number), "");
         }
-        return number < 10 ? "" : group(reference.substring(0, 1), match) + reference.substring(1);
+        return number < 10 ? "" : resolveGroup(reference.substring(0, 1), match) + reference.substring(1);
     }
 
-    private static List<MatchResult> matches(String text, Object pattern, @Nullable Number limit) {
+    private static List<MatchResult> findMatches(String text, Object pattern, @Nullable Number limit) {
         long max = limit == null ? Long.MAX_VALUE : limit.longValue();
         if (max < 0) {
             throw new UncomputableException("the limit of a search must not be negative");
         }
-        List<MatchResult> found = new ArrayList<>();
-        Matcher matcher = BoundedPattern.find(pattern, text);
-        while (found.size() < max && (found.isEmpty() || matcher.end() < text.length()) && matcher.find()) {
-            if (!found.isEmpty() && matcher.start() == matcher.end()) {
+        List<MatchResult> matches = new ArrayList<>();
+        Matcher matcher = BoundedPattern.matcherFor(pattern, text);
+        while (matches.size() < max && (matches.isEmpty() || matcher.end() < text.length()) && matcher.find()) {
+            if (!matches.isEmpty() && matcher.start() == matcher.end()) {
                 throw new UncomputableException(
                         "a pattern matches the empty text again and again; write + instead of *");
             }
-            if (found.size() == MAX_MATCHES) {
+            if (matches.size() == MAX_MATCHES) {
                 throw new UncomputableException("a pattern matches more than " + MAX_MATCHES + " times");
             }
-            found.add(matcher.toMatchResult());
+            matches.add(matcher.toMatchResult());
         }
-        return found;
+        return matches;
     }
 }

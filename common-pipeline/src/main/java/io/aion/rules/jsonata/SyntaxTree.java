@@ -39,24 +39,24 @@ public final class SyntaxTree {
 
     /** Returns a node and its descendants as an identity set. */
     public static Set<Symbol> subtree(@Nullable Object node) {
-        Set<Symbol> found = Collections.newSetFromMap(new IdentityHashMap<>());
-        collect(node, found);
-        return found;
+        Set<Symbol> nodes = Collections.newSetFromMap(new IdentityHashMap<>());
+        collect(node, nodes);
+        return nodes;
     }
 
     /** Returns the node type, such as {@code path}, {@code name}, {@code binary} or {@code variable}. */
     public static String type(Symbol node) {
-        return String.valueOf(read(node, "type"));
+        return String.valueOf(readField(node, "type"));
     }
 
     /** Returns the name of a field or variable, or the symbol of an operator. */
     public static String value(Symbol node) {
-        return String.valueOf(read(node, "value"));
+        return String.valueOf(readField(node, "value"));
     }
 
     /** Returns the position of the last character of the node's token, from 1. */
     public static int position(Symbol node) {
-        return read(node, "position") instanceof Integer position ? position : 0;
+        return readField(node, "position") instanceof Integer position ? position : 0;
     }
 
     /**
@@ -64,12 +64,12 @@ public final class SyntaxTree {
      * name.
      */
     public static String calledName(Symbol node) {
-        return read(node, "procedure") instanceof Symbol name && type(name).equals("variable") ? value(name) : "";
+        return readField(node, "procedure") instanceof Symbol name && type(name).equals("variable") ? value(name) : "";
     }
 
     /** Returns a path up to the given step, such as {@code sensor.load}. */
     public static String pathTo(Symbol path, Symbol step) {
-        if (!(read(path, "steps") instanceof List<?> steps) || !steps.contains(step)) {
+        if (!(readField(path, "steps") instanceof List<?> steps) || !steps.contains(step)) {
             return value(step);
         }
         return steps.subList(0, steps.indexOf(step) + 1).stream()
@@ -80,7 +80,7 @@ public final class SyntaxTree {
     }
 
     /** Returns a path of names and indexes, such as {@code rows[0].most}, or an empty string for any other node. */
-    public static String field(Symbol node) {
+    public static String fieldPath(Symbol node) {
         List<String> names = new ArrayList<>();
         for (Symbol step : children(node, "steps")) {
             List<Symbol> filters = children(step, "stages").stream()
@@ -98,14 +98,14 @@ public final class SyntaxTree {
 
     /** Returns the operator of a binary node, or an empty string. */
     public static String operator(Symbol node) {
-        return read(node, "rhs") == null ? "" : value(node);
+        return readField(node, "rhs") == null ? "" : value(node);
     }
 
     /** Returns the child nodes in the given fields, such as {@code lhs} or {@code steps}. */
-    public static List<Symbol> children(Symbol node, String... parts) {
+    public static List<Symbol> children(Symbol node, String... fieldNames) {
         List<Symbol> children = new ArrayList<>();
-        for (String part : parts) {
-            switch (read(node, part)) {
+        for (String fieldName : fieldNames) {
+            switch (readField(node, fieldName)) {
                 case Symbol child -> children.add(child);
                 case List<?> list -> list.forEach(child -> children.add((Symbol) child));
                 case null, default -> {}
@@ -114,7 +114,7 @@ public final class SyntaxTree {
         return children;
     }
 
-    static void write(Symbol node, String name, Object value) {
+    static void writeField(Symbol node, String name, Object value) {
         try {
             Objects.requireNonNull(FIELDS.get(name), name).set(node, value);
         } catch (IllegalAccessException e) {
@@ -122,16 +122,16 @@ public final class SyntaxTree {
         }
     }
 
-    private static void collect(@Nullable Object value, Set<Symbol> found) {
+    private static void collect(@Nullable Object value, Set<Symbol> nodes) {
         switch (value) {
-            case Symbol node when found.add(node) -> FIELDS.keySet().forEach(name -> collect(read(node, name), found));
-            case List<?> list -> list.forEach(element -> collect(element, found));
-            case Object[] array -> collect(Arrays.asList(array), found);
+            case Symbol node when nodes.add(node) -> FIELDS.keySet().forEach(name -> collect(readField(node, name), nodes));
+            case List<?> list -> list.forEach(element -> collect(element, nodes));
+            case Object[] array -> collect(Arrays.asList(array), nodes);
             case null, default -> {}
         }
     }
 
-    static @Nullable Object read(Symbol node, String name) {
+    static @Nullable Object readField(Symbol node, String name) {
         try {
             return Objects.requireNonNull(FIELDS.get(name), name).get(node);
         } catch (IllegalAccessException e) {

@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 public final class TextFunctions {
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?(?:[0-9]++\\.?[0-9]*+|\\.[0-9]++)(?:[eE][-+]?[0-9]+)?");
-    private static final Map<String, Integer> RADIX = Map.of("0x", 16, "0o", 8, "0b", 2);
+    private static final Map<String, Integer> RADIX_BY_PREFIX = Map.of("0x", 16, "0o", 8, "0b", 2);
 
     /**
      * The pictures (JSONata's format patterns) that Java's DecimalFormat interprets correctly: groups of equal size as
      * in {@code 0,000.00}, and an exponent only after mandatory digits as in {@code 0.00e0}.
      */
-    private static final Pattern PLAIN_PICTURE =
+    private static final Pattern SUPPORTED_PICTURE =
             Pattern.compile("[^#0.,]*(?:0+(?:\\.0+#*)?e0+|0*(?:(,0+)\\1*)?(?:\\.0*)?)[^#0.,]*");
 
     /** Matches the text between a URL's separators. */
-    private static final Pattern NOT_IN_URL = Pattern.compile("[^;/?:@&=+$,#]+");
+    private static final Pattern TEXT_BETWEEN_SEPARATORS = Pattern.compile("[^;/?:@&=+$,#]+");
 
     private static final Pattern ESCAPED_SEPARATOR = Pattern.compile("(?i)%(2[346BCF]|3[ABDF]|40)");
 
@@ -47,7 +47,7 @@ public final class TextFunctions {
     public static @Nullable Number number(@Nullable Object value) {
         if (value instanceof String text && !NUMBER.matcher(text.trim()).matches()) {
             if (text.length() > 2
-                    && RADIX.get(text.substring(0, 2).toLowerCase(Locale.ROOT)) instanceof Integer radix) {
+                    && RADIX_BY_PREFIX.get(text.substring(0, 2).toLowerCase(Locale.ROOT)) instanceof Integer radix) {
                 return Long.parseLong(text.substring(2), radix);
             }
             throw new UncomputableException("$number got a text that is not a number such as -12.5");
@@ -63,7 +63,7 @@ public final class TextFunctions {
         }
         Map<String, String> symbols = options == null ? Map.of() : options;
         String[] pictures = picture.split(Pattern.quote(symbols.getOrDefault("pattern-separator", ";")), -1);
-        if (pictures.length > 2 || !Stream.of(pictures).allMatch(part -> isPlain(part, symbols))) {
+        if (pictures.length > 2 || !Stream.of(pictures).allMatch(part -> isSupported(part, symbols))) {
             throw new UncomputableException(
                     "$formatNumber does not take this picture; it takes such as 0.0, #,##0.00 and 0.00e0");
         }
@@ -90,9 +90,9 @@ public final class TextFunctions {
         if (text == null) {
             return null;
         }
-        String unit = filler == null || filler.isEmpty() ? " " : filler;
-        int missing = Math.max(0, Math.abs(width.intValue()) - Functions.length(text));
-        String padding = substring(unit.repeat(Math.ceilDiv(missing, Functions.length(unit))), 0, missing);
+        String fillText = filler == null || filler.isEmpty() ? " " : filler;
+        int paddingLength = Math.max(0, Math.abs(width.intValue()) - Functions.length(text));
+        String padding = substring(fillText.repeat(Math.ceilDiv(paddingLength, Functions.length(fillText))), 0, paddingLength);
         return width.intValue() < 0 ? padding + text : text + padding;
     }
 
@@ -100,7 +100,7 @@ public final class TextFunctions {
     public static @Nullable String encodeUrl(@Nullable String url) {
         return url == null
                 ? null
-                : NOT_IN_URL.matcher(url).replaceAll(part -> Functions.encodeUrlComponent(part.group()));
+                : TEXT_BETWEEN_SEPARATORS.matcher(url).replaceAll(part -> Functions.encodeUrlComponent(part.group()));
     }
 
     /** Implements {@code $decodeUrl}, which leaves encoded separators encoded. */
@@ -116,21 +116,21 @@ public final class TextFunctions {
         return text == null ? null : Functions.decodeUrlComponent(text.replace("+", "%2B"));
     }
 
-    /** Translates a picture's custom symbols to the standard ones, and tests it against {@link #PLAIN_PICTURE}. */
-    private static boolean isPlain(String picture, Map<String, String> symbols) {
+    /** Translates a picture's custom symbols to the standard ones, and tests it against {@link #SUPPORTED_PICTURE}. */
+    private static boolean isSupported(String picture, Map<String, String> symbols) {
         // If other separators are configured, '.' and ',' are ordinary text, for which a space stands in.
-        Map<String, String> standard = new HashMap<>(Map.of(".", " ", ",", " "));
-        standard.put(symbols.getOrDefault("grouping-separator", ","), ",");
-        standard.put(symbols.getOrDefault("decimal-separator", "."), ".");
-        standard.put(symbols.getOrDefault("zero-digit", "0"), "0");
-        standard.put(symbols.getOrDefault("digit", "#"), "#");
-        String form = picture.codePoints()
+        Map<String, String> standardSymbols = new HashMap<>(Map.of(".", " ", ",", " "));
+        standardSymbols.put(symbols.getOrDefault("grouping-separator", ","), ",");
+        standardSymbols.put(symbols.getOrDefault("decimal-separator", "."), ".");
+        standardSymbols.put(symbols.getOrDefault("zero-digit", "0"), "0");
+        standardSymbols.put(symbols.getOrDefault("digit", "#"), "#");
+        String translated = picture.codePoints()
                 .mapToObj(Character::toString)
-                .map(symbol -> standard.getOrDefault(symbol, symbol))
+                .map(symbol -> standardSymbols.getOrDefault(symbol, symbol))
                 .collect(Collectors.joining())
                 .replaceAll("[1-9]", "0");
         // Without an exponent, optional digits (#) are checked like mandatory ones (0).
-        String digits = form.contains("e0") ? form : form.replace('#', '0');
-        return digits.contains("0") && PLAIN_PICTURE.matcher(digits).matches();
+        String normalized = translated.contains("e0") ? translated : translated.replace('#', '0');
+        return normalized.contains("0") && SUPPORTED_PICTURE.matcher(normalized).matches();
     }
 }

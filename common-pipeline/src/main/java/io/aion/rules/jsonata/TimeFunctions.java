@@ -30,19 +30,19 @@ public final class TimeFunctions {
     private static final Pattern WEEK_MARKER = Pattern.compile("\\[\\[|\\[\\s*([Xxw])([^]]*)]");
 
     private static final Pattern FRACTION_MARKER = Pattern.compile("\\[f[^]]*]");
-    private static final Pattern FRACTION = Pattern.compile("(?<=[.,:])[0-9]+");
+    private static final Pattern FRACTION_DIGITS = Pattern.compile("(?<=[.,:])[0-9]+");
     private static final Pattern WITH_OFFSET = Pattern.compile("(?i)T.*[-+Z]");
 
     /** The maximum number of digit groups that are tried as the fraction of a second. */
-    private static final int MAX_CANDIDATES = 10;
+    private static final int MAX_FRACTION_CANDIDATES = 10;
 
-    private static final long YEAR_100 = Instant.parse("0100-01-01T00:00:00Z").toEpochMilli();
+    private static final long YEAR_100_MILLIS = Instant.parse("0100-01-01T00:00:00Z").toEpochMilli();
 
     private TimeFunctions() {}
 
     /** Implements {@code $millis}. */
     public static long millis() {
-        return CallContext.current().time;
+        return CallContext.current().eventTime;
     }
 
     /** Implements {@code $now}. */
@@ -57,13 +57,13 @@ public final class TimeFunctions {
             return null;
         }
         ZoneId defaultZone = picture == null ? ZoneOffset.UTC : CallContext.current().zone;
-        ZonedDateTime time = Instant.ofEpochMilli(millis.longValue()).atZone(zone == null ? defaultZone : zone(zone));
+        ZonedDateTime time = Instant.ofEpochMilli(millis.longValue()).atZone(zone == null ? defaultZone : parseZone(zone));
         // The library takes the offset as a number in the form HHMM, such as 530 for +05:30.
-        int minutes = time.getOffset().getTotalSeconds() / 60;
+        int offsetMinutes = time.getOffset().getTotalSeconds() / 60;
         return Functions.dateTimeFromMillis(
                 millis,
-                picture == null ? null : withWeeks(picture, time.toLocalDate()),
-                Integer.toString(minutes / 60 * 100 + minutes % 60));
+                picture == null ? null : resolveWeekMarkers(picture, time.toLocalDate()),
+                Integer.toString(offsetMinutes / 60 * 100 + offsetMinutes % 60));
     }
 
     /** Implements {@code $toMillis}. A time without an offset is read in the time zone of services.yml. */
@@ -73,10 +73,10 @@ public final class TimeFunctions {
         }
         if (picture != null) {
             // Take omitted leading parts from the event time, such as the date for a text with only a time of day.
-            String missing = missingDateParts(picture);
-            Long parsed = parse(now(missing, null) + text, missing + picture);
+            String prefixPicture = missingDateParts(picture);
+            Long parsed = parseWithFraction(now(prefixPicture, null) + text, prefixPicture + picture);
             // Reject a two-digit year, as in [Y01][M01][D01], because its century is unknown.
-            if (picture.contains("[Y01][") || (parsed != null && parsed < YEAR_100)) {
+            if (picture.contains("[Y01][") || (parsed != null && parsed < YEAR_100_MILLIS)) {
                 throw new UncomputableException(
                         "$toMillis needs a year of four digits; add the century to the text, as in: '20' & day");
             }
@@ -103,7 +103,7 @@ public final class TimeFunctions {
      *
      * @throws UncomputableException if it is neither a zone name nor an offset
      */
-    static ZoneId zone(String name) {
+    static ZoneId parseZone(String name) {
         try {
             if (name.matches("[-+]?[0-9]{1,4}")) {
                 // The number has the form HHMM, such as 530 for +05:30.
@@ -120,24 +120,24 @@ public final class TimeFunctions {
      * Resolves the week markers of a picture. A week belongs to the year and month of its Thursday, which the library
      * ignores.
      */
-    private static String withWeeks(String picture, LocalDate day) {
+    private static String resolveWeekMarkers(String picture, LocalDate day) {
         LocalDate thursday = day.with(DayOfWeek.THURSDAY);
         return WEEK_MARKER
                 .matcher(picture)
                 .replaceAll(marker -> Matcher.quoteReplacement(
                         switch (marker.group(1)) {
                             case null -> marker.group();
-                            case "X" -> part(thursday, "Y" + marker.group(2));
-                            case "x" -> part(thursday, "M" + marker.group(2));
+                            case "X" -> formatMarker(thursday, "Y" + marker.group(2));
+                            case "x" -> formatMarker(thursday, "M" + marker.group(2));
                             default ->
                                 // "w": format the week's number in the month as if it were a day of the month.
-                                part(
+                                formatMarker(
                                         thursday.withDayOfMonth(Math.ceilDiv(thursday.getDayOfMonth(), 7)),
                                         "D" + marker.group(2));
                         }));
     }
 
-    private static String part(LocalDate day, String marker) {
+    private static String formatMarker(LocalDate day, String marker) {
         return Functions.dateTimeFromMillis(Duration.ofDays(day.toEpochDay()).toMillis(), "[" + marker + "]", null);
     }
 
@@ -148,11 +148,11 @@ public final class TimeFunctions {
     private static String missingDateParts(String picture) {
         StringBuilder missing = new StringBuilder();
         // The marker letters for year, month (or day of the year), day, hour, minute and second.
-        for (String parts : List.of("YX", "Md", "D", "Hh", "m", "s")) {
-            if (parts.chars().anyMatch(part -> picture.contains("[" + (char) part))) {
+        for (String letters : List.of("YX", "Md", "D", "Hh", "m", "s")) {
+            if (letters.chars().anyMatch(letter -> picture.contains("[" + (char) letter))) {
                 return missing.toString();
             }
-            missing.append('[').append(parts.charAt(0)).append("] ");
+            missing.append('[').append(letters.charAt(0)).append("] ");
         }
         return "";
     }
@@ -161,16 +161,16 @@ public final class TimeFunctions {
      * Parses a time that may have a fraction of a second. The library would read .5 as 5 ms. Therefore the fraction's
      * digits replace its marker in the picture, as literal text, and the milliseconds are added afterwards.
      */
-    private static @Nullable Long parse(String text, String picture) throws ParseException {
+    private static @Nullable Long parseWithFraction(String text, String picture) throws ParseException {
         Matcher marker = FRACTION_MARKER.matcher(picture);
         if (marker.find()) {
-            for (String digits : FRACTION.matcher(text)
+            for (String digits : FRACTION_DIGITS.matcher(text)
                     .results()
-                    .limit(MAX_CANDIDATES)
+                    .limit(MAX_FRACTION_CANDIDATES)
                     .map(MatchResult::group)
                     .toList()) {
-                if (Functions.dateTimeToMillis(text, marker.replaceFirst(digits)) instanceof Long whole) {
-                    return whole + Long.parseLong((digits + "00").substring(0, 3));
+                if (Functions.dateTimeToMillis(text, marker.replaceFirst(digits)) instanceof Long withoutFraction) {
+                    return withoutFraction + Long.parseLong((digits + "00").substring(0, 3));
                 }
             }
         }

@@ -32,12 +32,12 @@ public record Change(Kind kind, String subject, String name, String key, String 
         if (subject.equals("edge")) {
             return sign + "edge " + name + " -(" + key + ")-> " + (kind == Kind.REMOVED ? before : after);
         }
-        String what = sign + subject + (name.isEmpty() ? "" : " " + name);
+        String prefix = sign + subject + (name.isEmpty() ? "" : " " + name);
         return switch (kind) {
-            case ADDED -> what + (key.isEmpty() ? "" : " " + key + ": " + after);
-            case REMOVED -> what + (key.isEmpty() ? "" : " " + key + ": " + before);
-            case CHANGED -> what + " " + key + ": " + before + " -> " + after;
-            case RENAMED -> what + " renamed from " + before;
+            case ADDED -> prefix + (key.isEmpty() ? "" : " " + key + ": " + after);
+            case REMOVED -> prefix + (key.isEmpty() ? "" : " " + key + ": " + before);
+            case CHANGED -> prefix + " " + key + ": " + before + " -> " + after;
+            case RENAMED -> prefix + " renamed from " + before;
         };
     }
 }

@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 public final class MicroserviceAppender {
 
     /** Matches the scalars that YAML 1.1 might not read as strings. */
-    private static final String NOT_PLAIN = "(?i)y|n|yes|no|on|off|true|false|null|[0-9.].*";
+    private static final String NEEDS_QUOTES = "(?i)y|n|yes|no|on|off|true|false|null|[0-9.].*";
 
     /** The indentation to use if the file has no microservice yet. */
     private static final int DEFAULT_INDENT = 2;
@@ -33,15 +33,15 @@ public final class MicroserviceAppender {
     /** Returns why a microservice name is invalid and what is allowed, or an empty string if it is valid. */
     public static String nameProblem(String name) {
         String problem = TextRules.SERVICE_NAME.problem(name);
-        String allowed = TextRules.SERVICE_NAME.what();
+        String allowed = TextRules.SERVICE_NAME.description();
         // Some problem texts already end with what is allowed. Do not repeat it.
-        boolean explained = problem.isEmpty() || problem.endsWith(allowed.replaceFirst("^a name ", ""));
-        return explained ? problem : problem + "; it must be " + allowed;
+        boolean isComplete = problem.isEmpty() || problem.endsWith(allowed.replaceFirst("^a name ", ""));
+        return isComplete ? problem : problem + "; it must be " + allowed;
     }
 
     /** Formats a name as a YAML key, quoted if it would otherwise be read as a number or boolean. */
-    public static String key(String name) {
-        return name.matches(NOT_PLAIN) ? "'" + name + "'" : name;
+    public static String toYamlKey(String name) {
+        return name.matches(NEEDS_QUOTES) ? "'" + name + "'" : name;
     }
 
     /**
@@ -49,15 +49,15 @@ public final class MicroserviceAppender {
      *
      * @param content a valid file
      * @param name the name of the new microservice
-     * @param entry the microservice's YAML lines, starting with its unindented name
+     * @param entryLines the microservice's YAML lines, starting with its unindented name
      * @return the new content, or empty if appending does not work: {@code microservices} is not the last key or not in
      *     block style, or anything else in the file would change
      */
-    public static Optional<byte[]> append(byte[] content, String name, List<String> entry) {
+    public static Optional<byte[]> append(byte[] content, String name, List<String> entryLines) {
         Optional<ServicesFile> before =
                 ServicesParser.parseAccepted(content, "").file();
-        return before.flatMap(file -> indent(content))
-                .map(indent -> appended(content, entry, indent))
+        return before.flatMap(file -> findIndent(content))
+                .map(indent -> appendLines(content, entryLines, indent))
                 .filter(result -> isAddition(
                         before.get(), ServicesParser.parse(result, "").file(), name));
     }
@@ -67,14 +67,14 @@ public final class MicroserviceAppender {
         if (after.isEmpty() || before.microservices().containsKey(name)) {
             return false;
         }
-        Map<String, Microservice> others = new LinkedHashMap<>(after.get().microservices());
-        return others.remove(name) != null
+        Map<String, Microservice> otherServices = new LinkedHashMap<>(after.get().microservices());
+        return otherServices.remove(name) != null
                 && before.equals(new ServicesFile(
                         after.get().deviceName(),
                         after.get().debug(),
                         after.get().timeZone(),
                         after.get().devices(),
-                        others,
+                        otherServices,
                         after.get().pages(),
                         after.get().aionArchives(),
                         after.get().trouble(),
@@ -84,16 +84,16 @@ public final class MicroserviceAppender {
     /**
      * Returns the indentation for the new microservice's name, or empty if the file's layout does not allow appending.
      */
-    private static Optional<Integer> indent(byte[] content) {
+    private static Optional<Integer> findIndent(byte[] content) {
         Optional<Node> root = YamlReader.read(content).map(YamlDocument::root);
         if (root.isEmpty() || !(root.get() instanceof MappingNode file) || file.getFlowStyle() == FlowStyle.FLOW) {
             return Optional.empty();
         }
-        NodeTuple last = file.getValue().getLast();
-        if (!(last.getKeyNode() instanceof ScalarNode key) || !key.getValue().equals("microservices")) {
+        NodeTuple lastEntry = file.getValue().getLast();
+        if (!(lastEntry.getKeyNode() instanceof ScalarNode key) || !key.getValue().equals("microservices")) {
             return Optional.empty();
         }
-        return switch (last.getValueNode()) {
+        return switch (lastEntry.getValueNode()) {
             case MappingNode services
             when services.getFlowStyle() != FlowStyle.FLOW ->
                 Optional.of(services.getValue()
@@ -106,15 +106,15 @@ public final class MicroserviceAppender {
         };
     }
 
-    private static byte[] appended(byte[] content, List<String> entry, int indent) {
+    private static byte[] appendLines(byte[] content, List<String> entryLines, int indent) {
         Charset charset = TextEncoding.detect(content);
         String text = new String(content, charset);
         String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
-        StringBuilder added = new StringBuilder(text.endsWith("\n") ? "" : lineEnd);
-        entry.forEach(line -> added.append(" ".repeat(indent)).append(line).append(lineEnd));
+        StringBuilder addedText = new StringBuilder(text.endsWith("\n") ? "" : lineEnd);
+        entryLines.forEach(line -> addedText.append(" ".repeat(indent)).append(line).append(lineEnd));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(content);
-        out.writeBytes(added.toString().getBytes(charset));
+        out.writeBytes(addedText.toString().getBytes(charset));
         return out.toByteArray();
     }
 }

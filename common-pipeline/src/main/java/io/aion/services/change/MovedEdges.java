@@ -27,17 +27,17 @@ import java.util.stream.Collectors;
  * then applies the change. Names refer to the old file.
  *
  * @param sources the microservices at which the affected flows start ({@code a}). AION holds back their new kanban
- * @param between the microservices that must finish their backlog ({@code b})
+ * @param intermediates the microservices that must finish their backlog ({@code b})
  * @param senders the microservices whose kanban take a different path afterwards. The change waits while one of their
  *     receivers has a full queue. Such a sender resends the rejected kanban to all its receivers, and these recognize
  *     the duplicate only if it arrives on the same path
  * @param bypassed the microservices whose backlog would take too long to drain, each with the reason. AION does not
  *     hold back the sources for these microservices
  */
-public record MovedEdges(Set<String> sources, Set<String> between, Set<String> senders, Map<String, Backlog> bypassed) {
+public record MovedEdges(Set<String> sources, Set<String> intermediates, Set<String> senders, Map<String, BacklogReason> bypassed) {
 
     /** Why a microservice will not finish its kanban soon. */
-    public enum Backlog {
+    public enum BacklogReason {
         /**
          * The microservice is stuck or reports an outage. The new file takes effect, and the backlog moves to the
          * dead-letter queue.
@@ -59,12 +59,12 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
     }
 
     /** Returns the moved edges, given the microservices that will not finish their backlog soon. */
-    public static Optional<MovedEdges> of(ServicesFile before, ServicesFile after, Map<String, Backlog> backlogs) {
-        Senders old = Senders.of(before, name -> name);
-        Senders next = Senders.byEarlierNames(before, after);
+    public static Optional<MovedEdges> of(ServicesFile before, ServicesFile after, Map<String, BacklogReason> backlogs) {
+        SenderGraph oldGraph = SenderGraph.of(before, name -> name);
+        SenderGraph newGraph = SenderGraph.withFormerNames(before, after);
         // The microservices and remote targets that exist in both files.
-        Set<String> kept = old.commonTargets(next);
-        Predicate<String> isSource = name -> old.direct(name).isEmpty()
+        Set<String> keptNames = oldGraph.commonTargets(newGraph);
+        Predicate<String> isSource = name -> oldGraph.directSenders(name).isEmpty()
                 || before.microservice(name).orElseThrow().has(Trait.SOURCE);
         // A blocked microservice will not finish its backlog soon. A rule (a built-in microservice inside
         // status-kanban) never counts as blocked: it recovers by itself, and AION can't take over its queue.
@@ -72,46 +72,46 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
                 && !isSource.test(name)
                 && !before.microservice(name).orElseThrow().isRule();
         Set<String> sources = new TreeSet<>();
-        Set<String> affected = new TreeSet<>();
+        Set<String> affectedServices = new TreeSet<>();
         Set<String> senders = new TreeSet<>();
-        Map<String, Backlog> bypassed = new TreeMap<>();
-        for (String target : kept) {
-            Set<String> oldFrom = old.nearest(target, kept);
-            Set<String> newFrom = next.nearest(target, kept);
+        Map<String, BacklogReason> bypassed = new TreeMap<>();
+        for (String target : keptNames) {
+            Set<String> oldSenders = oldGraph.nearestSenders(target, keptNames);
+            Set<String> newSenders = newGraph.nearestSenders(target, keptNames);
             // An edge has moved if the target loses one sender and gains another, and both have a common upstream
             // microservice.
-            Set<String> common = old.upstream(minus(oldFrom, newFrom), isSource);
-            common.retainAll(old.upstream(minus(newFrom, oldFrom), isSource));
-            if (common.isEmpty()) {
+            Set<String> commonUpstream = oldGraph.upstream(minus(oldSenders, newSenders), isSource);
+            commonUpstream.retainAll(oldGraph.upstream(minus(newSenders, oldSenders), isSource));
+            if (commonUpstream.isEmpty()) {
                 continue;
             }
             // An affected path normally starts at a source. It can also start at a blocked microservice that feeds both
             // the old and the new path: all of its backlog can take the new path, so AION only holds back its outputs.
             Predicate<String> isPathStart =
-                    isSource.or(isBlocked.and(common::contains).and(kept::contains));
-            Set<String> paths = old.upstream(minus(oldFrom, newFrom), isPathStart);
-            paths.addAll(old.upstream(minus(newFrom, oldFrom), isPathStart));
-            List<String> pathStarts = paths.stream().filter(isPathStart).toList();
-            List<String> blocked =
-                    paths.stream().filter(isBlocked.and(isPathStart.negate())).toList();
-            blocked.forEach(name -> bypassed.put(name, backlogs.get(name)));
+                    isSource.or(isBlocked.and(commonUpstream::contains).and(keptNames::contains));
+            Set<String> servicesOnPaths = oldGraph.upstream(minus(oldSenders, newSenders), isPathStart);
+            servicesOnPaths.addAll(oldGraph.upstream(minus(newSenders, oldSenders), isPathStart));
+            List<String> pathStarts = servicesOnPaths.stream().filter(isPathStart).toList();
+            List<String> blockedServices =
+                    servicesOnPaths.stream().filter(isBlocked.and(isPathStart.negate())).toList();
+            blockedServices.forEach(name -> bypassed.put(name, backlogs.get(name)));
             senders.addAll(pathStarts);
-            if (blocked.isEmpty()) {
+            if (blockedServices.isEmpty()) {
                 sources.addAll(pathStarts);
-                affected.addAll(paths);
+                affectedServices.addAll(servicesOnPaths);
             }
         }
-        if (bypassed.containsValue(Backlog.SPILLED)) {
+        if (bypassed.containsValue(BacklogReason.SPILLED)) {
             return Optional.of(new MovedEdges(Set.of(), Set.of(), senders, bypassed));
         }
         // Hold nothing back if a source is removed, because its held kanban would have no route. The same applies if a
         // source sends in memory.
-        if (!kept.containsAll(sources) || sources.stream().anyMatch(name -> sendsInMemory(before, name))) {
+        if (!keptNames.containsAll(sources) || sources.stream().anyMatch(name -> sendsInMemory(before, name))) {
             sources.clear();
         }
         return sources.isEmpty() && bypassed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new MovedEdges(sources, minus(affected, sources), senders, bypassed));
+                : Optional.of(new MovedEdges(sources, minus(affectedServices, sources), senders, bypassed));
     }
 
     /**
@@ -120,15 +120,15 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
      * queue.
      */
     public static Optional<MovedEdges> ofInsertions(ServicesFile before, ServicesFile after) {
-        Senders old = Senders.of(before, name -> name);
-        Senders next = Senders.byEarlierNames(before, after);
-        Set<String> kept = old.commonTargets(next);
+        SenderGraph oldGraph = SenderGraph.of(before, name -> name);
+        SenderGraph newGraph = SenderGraph.withFormerNames(before, after);
+        Set<String> keptNames = oldGraph.commonTargets(newGraph);
         Set<String> senders = new TreeSet<>();
-        for (String target : kept) {
+        for (String target : keptNames) {
             // The microservices that reach the target through both a removed and an added edge.
-            Set<String> both = old.upstream(minus(old.direct(target), next.direct(target)), kept::contains);
-            both.retainAll(next.upstream(minus(next.direct(target), old.direct(target)), kept::contains));
-            senders.addAll(both);
+            Set<String> reroutedSenders = oldGraph.upstream(minus(oldGraph.directSenders(target), newGraph.directSenders(target)), keptNames::contains);
+            reroutedSenders.retainAll(newGraph.upstream(minus(newGraph.directSenders(target), oldGraph.directSenders(target)), keptNames::contains));
+            senders.addAll(reroutedSenders);
         }
         return senders.isEmpty()
                 ? Optional.empty()
@@ -137,7 +137,7 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
 
     /** Returns whether the new file waits until a spill is drained. Meanwhile, all kanban use the old routes. */
     public boolean awaitsSpill() {
-        return bypassed.containsValue(Backlog.SPILLED);
+        return bypassed.containsValue(BacklogReason.SPILLED);
     }
 
     /** Returns the warning that {@code aionctl diff} and {@code aionctl apply} show. The warning points to line 1. */
@@ -161,7 +161,7 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
         }
         return Fault.warning(
                 1,
-                "this change moves an edge, so it waits for the kanban that are in " + String.join(", ", between),
+                "this change moves an edge, so it waits for the kanban that are in " + String.join(", ", intermediates),
                 "new kanban of " + String.join(", ", sources) + " wait meanwhile, usually for about 20 s."
                         + " If a program in between stalls, its backlog moves to the dead-letter queue");
     }
@@ -178,66 +178,66 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
     }
 
     private static Set<String> minus(Set<String> all, Set<String> removed) {
-        Set<String> rest = new TreeSet<>(all);
-        rest.removeAll(removed);
-        return rest;
+        Set<String> difference = new TreeSet<>(all);
+        difference.removeAll(removed);
+        return difference;
     }
 
     /** The senders of each microservice and of each target on another device. */
-    private record Senders(Map<String, Set<String>> byTarget) {
+    private record SenderGraph(Map<String, Set<String>> sendersByTarget) {
 
-        static Senders of(ServicesFile file, UnaryOperator<String> name) {
+        static SenderGraph of(ServicesFile file, UnaryOperator<String> rename) {
             Map<String, Set<String>> senders = new HashMap<>();
-            file.microservices().keySet().forEach(one -> senders.put(name.apply(one), new HashSet<>()));
+            file.microservices().keySet().forEach(service -> senders.put(rename.apply(service), new HashSet<>()));
             for (InstanceRoutes.Edge edge : InstanceRoutes.of(file).edges()) {
-                boolean local = edge.device().isEmpty() || edge.device().equals(file.deviceName());
-                String target = local ? name.apply(edge.target()) : edge.target() + " on " + edge.device();
-                senders.computeIfAbsent(target, _ -> new HashSet<>()).add(name.apply(edge.source()));
+                boolean isLocal = edge.device().isEmpty() || edge.device().equals(file.deviceName());
+                String target = isLocal ? rename.apply(edge.target()) : edge.target() + " on " + edge.device();
+                senders.computeIfAbsent(target, _ -> new HashSet<>()).add(rename.apply(edge.source()));
             }
-            return new Senders(senders);
+            return new SenderGraph(senders);
         }
 
         /** Returns the senders in the new file, with renamed microservices under their names in the old file. */
-        static Senders byEarlierNames(ServicesFile before, ServicesFile after) {
-            Map<String, String> earlierNames = new HashMap<>();
-            after.following(before).renamed().forEach((earlier, service) -> {
-                if (before.microservices().containsKey(earlier)) {
-                    earlierNames.putIfAbsent(service.name(), earlier);
+        static SenderGraph withFormerNames(ServicesFile before, ServicesFile after) {
+            Map<String, String> formerNames = new HashMap<>();
+            after.withRenamesOf(before).servicesByFormerName().forEach((formerName, service) -> {
+                if (before.microservices().containsKey(formerName)) {
+                    formerNames.putIfAbsent(service.name(), formerName);
                 }
             });
-            return of(after, name -> earlierNames.getOrDefault(name, name));
+            return of(after, name -> formerNames.getOrDefault(name, name));
         }
 
-        Set<String> commonTargets(Senders other) {
-            return byTarget.keySet().stream()
-                    .filter(other.byTarget::containsKey)
+        Set<String> commonTargets(SenderGraph other) {
+            return sendersByTarget.keySet().stream()
+                    .filter(other.sendersByTarget::containsKey)
                     .collect(Collectors.toSet());
         }
 
-        Set<String> direct(String target) {
-            return byTarget.getOrDefault(target, Set.of());
+        Set<String> directSenders(String target) {
+            return sendersByTarget.getOrDefault(target, Set.of());
         }
 
         /**
          * Returns the nearest senders that exist in both files. The search passes through added and removed
          * microservices, because inserting or removing a step does not move an edge.
          */
-        Set<String> nearest(String target, Set<String> kept) {
-            Set<String> found = upstream(direct(target), kept::contains);
-            found.retainAll(kept);
+        Set<String> nearestSenders(String target, Set<String> keptNames) {
+            Set<String> found = upstream(directSenders(target), keptNames::contains);
+            found.retainAll(keptNames);
             return found;
         }
 
         /**
-         * Returns the given microservices and everything upstream of them. A microservice that matches {@code isLast}
+         * Returns the given microservices and everything upstream of them. A microservice that matches {@code isBoundary}
          * is included, but its senders are not searched.
          */
-        Set<String> upstream(Set<String> start, Predicate<String> isLast) {
+        Set<String> upstream(Set<String> start, Predicate<String> isBoundary) {
             Set<String> found = new HashSet<>(start);
-            Deque<String> open = new ArrayDeque<>(start);
-            while (open.poll() instanceof String one) {
-                if (!isLast.test(one)) {
-                    direct(one).stream().filter(found::add).forEach(open::add);
+            Deque<String> pending = new ArrayDeque<>(start);
+            while (pending.poll() instanceof String service) {
+                if (!isBoundary.test(service)) {
+                    directSenders(service).stream().filter(found::add).forEach(pending::add);
                 }
             }
             return found;

@@ -1,6 +1,6 @@
 package io.aion.services.change;
 
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlNodes;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  */
 public final class ServicesEdits {
 
-    private static final String SERVICES = "microservices";
+    private static final String MICROSERVICES_KEY = "microservices";
 
     private ServicesEdits() {}
 
@@ -28,14 +28,14 @@ public final class ServicesEdits {
      * @param content the file in UTF-8
      * @return the new file in UTF-8, or empty if the file has none of the named microservices
      */
-    public static Optional<byte[]> without(byte[] content, Set<String> names) {
-        return YamlNodes.root(content)
-                .flatMap(root -> YamlNodes.find(root, SERVICES)
-                        .filter(all ->
-                                !Collections.disjoint(YamlNodes.entries(all).keySet(), names))
-                        .map(all -> YamlNodes.mapEntries(
-                                all, (name, service) -> names.contains(name) ? Optional.empty() : Optional.of(service)))
-                        .map(rest -> YamlNodes.write(YamlNodes.with(root, SERVICES, rest))
+    public static Optional<byte[]> removeMicroservices(byte[] content, Set<String> names) {
+        return YamlNodes.parseRoot(content)
+                .flatMap(root -> YamlNodes.find(root, MICROSERVICES_KEY)
+                        .filter(services ->
+                                !Collections.disjoint(YamlNodes.entries(services).keySet(), names))
+                        .map(services -> YamlNodes.mapEntries(
+                                services, (name, service) -> names.contains(name) ? Optional.empty() : Optional.of(service)))
+                        .map(remaining -> YamlNodes.write(YamlNodes.with(root, MICROSERVICES_KEY, remaining))
                                 .getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -44,23 +44,23 @@ public final class ServicesEdits {
      * not valid YAML.
      *
      * @param content the file in UTF-8, with one key per line
-     * @param lines line numbers, from 1
+     * @param lineNumbers line numbers, from 1
      */
-    public static List<String> keysAt(byte[] content, List<Integer> lines) {
-        Optional<Node> root = YamlNodes.root(content);
-        return lines.stream()
-                .map(line -> root.map(node -> keysAt(node, line)).orElse(""))
+    public static List<String> keyPathsAt(byte[] content, List<Integer> lineNumbers) {
+        Optional<Node> root = YamlNodes.parseRoot(content);
+        return lineNumbers.stream()
+                .map(line -> root.map(node -> keyPathsAt(node, line)).orElse(""))
                 .toList();
     }
 
-    private static String keysAt(Node node, int line) {
+    private static String keyPathsAt(Node node, int line) {
         List<NodeTuple> entries = node instanceof MappingNode mapping ? mapping.getValue() : List.of();
         // The line belongs to the last key that starts on or before it.
         for (NodeTuple entry : entries.reversed()) {
             if (entry.getKeyNode() instanceof ScalarNode key
-                    && NodeFacts.at(key).line() <= line) {
-                String below = keysAt(entry.getValueNode(), line);
-                return key.getValue() + (below.isEmpty() ? "" : "." + below);
+                    && NodeInfo.positionOf(key).line() <= line) {
+                String childPath = keyPathsAt(entry.getValueNode(), line);
+                return key.getValue() + (childPath.isEmpty() ? "" : "." + childPath);
             }
         }
         return "";

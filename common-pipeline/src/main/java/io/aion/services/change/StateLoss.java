@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateLoss {
 
-    private static final String KEPT_HINT =
-            "AION keeps them for " + RuleState.KEPT_DAYS + " days, and a rollback brings them back";
-    private static final String LOST_HINT = "a rollback does not bring them back";
+    private static final String RECOVERABLE_HINT =
+            "AION keeps them for " + RuleState.UNUSED_RETENTION_DAYS + " days, and a rollback brings them back";
+    private static final String UNRECOVERABLE_HINT = "a rollback does not bring them back";
 
     private StateLoss() {}
 
@@ -32,11 +32,11 @@ public final class StateLoss {
     public static List<Fault> warnings(ServicesFile before, ServicesFile after) {
         // Maps each name in the old file to the same microservice in the new file, following renames.
         Map<String, Microservice> successors =
-                new HashMap<>(after.following(before).renamed());
+                new HashMap<>(after.withRenamesOf(before).servicesByFormerName());
         successors.putAll(after.microservices());
         return before.microservices().values().stream()
                 .filter(rule -> rule.isRule() && !describeState(rule).isEmpty())
-                .flatMap(rule -> loss(rule, successors.get(rule.name())).stream())
+                .flatMap(rule -> findLoss(rule, successors.get(rule.name())).stream())
                 .toList();
     }
 
@@ -44,43 +44,43 @@ public final class StateLoss {
      * Returns a warning if a rule is removed, changes its kind or its {@code by}, clears its alarms, keeps fewer
      * fields, or loses instances.
      *
-     * @param next the rule in the new file, or null if it is removed. The warning then points to line 1
+     * @param newRule the rule in the new file, or null if it is removed. The warning then points to line 1
      */
-    private static Optional<Fault> loss(Microservice old, @Nullable Microservice next) {
-        String contents = describeState(old);
-        if (next == null) {
+    private static Optional<Fault> findLoss(Microservice oldRule, @Nullable Microservice newRule) {
+        String stateDescription = describeState(oldRule);
+        if (newRule == null) {
             return warning(
                     1,
-                    old,
-                    "is removed with its " + contents,
-                    KEPT_HINT + ". For a new name, write renamedFrom: " + old.name());
+                    oldRule,
+                    "is removed with its " + stateDescription,
+                    RECOVERABLE_HINT + ". For a new name, write renamedFrom: " + oldRule.name());
         }
-        if (!next.isRule()
-                || !contents.equals(describeState(next))
-                || (!keptFields(old).isEmpty() && differ(old, next, "by"))) {
-            return warning(next.line(), next, "begins anew, without its " + contents, KEPT_HINT);
+        if (!newRule.isRule()
+                || !stateDescription.equals(describeState(newRule))
+                || (!keptFields(oldRule).isEmpty() && settingDiffers(oldRule, newRule, "by"))) {
+            return warning(newRule.line(), newRule, "begins anew, without its " + stateDescription, RECOVERABLE_HINT);
         }
         // An alarm rule clears its alarms if `by` or `time` changes, or if it gains or loses a kind of condition
         // (`when` or `limits`). Editing an existing condition needs no warning.
-        if (old.has(Trait.RAISES_ALARMS)
-                && (differ(old, next, "by")
-                        || differ(old, next, "time")
+        if (oldRule.has(Trait.RAISES_ALARMS)
+                && (settingDiffers(oldRule, newRule, "by")
+                        || settingDiffers(oldRule, newRule, "time")
                         || Stream.of("when", "limits")
-                                .anyMatch(key -> settings(old).containsKey(key)
-                                        != settings(next).containsKey(key)))) {
-            return warning(next.line(), next, "clears its " + contents, LOST_HINT);
+                                .anyMatch(key -> settings(oldRule).containsKey(key)
+                                        != settings(newRule).containsKey(key)))) {
+            return warning(newRule.line(), newRule, "clears its " + stateDescription, UNRECOVERABLE_HINT);
         }
-        List<String> dropped = keptFields(old).stream()
-                .filter(field -> !keptFields(next).contains(field))
+        List<String> droppedFields = keptFields(oldRule).stream()
+                .filter(field -> !keptFields(newRule).contains(field))
                 .toList();
-        if (!dropped.isEmpty()) {
-            return warning(next.line(), next, "forgets the kept values of " + String.join(", ", dropped), KEPT_HINT);
+        if (!droppedFields.isEmpty()) {
+            return warning(newRule.line(), newRule, "forgets the kept values of " + String.join(", ", droppedFields), RECOVERABLE_HINT);
         }
         // A lower scale removes instances together with their state. A window rule loses nothing, because the open
         // windows of a removed instance still close normally.
-        return next.scale() < old.scale() && !next.isWindow()
+        return newRule.scale() < oldRule.scale() && !newRule.isWindow()
                 ? warning(
-                        next.line(), next, "loses the " + contents + " of each number above " + next.scale(), KEPT_HINT)
+                        newRule.line(), newRule, "loses the " + stateDescription + " of each number above " + newRule.scale(), RECOVERABLE_HINT)
                 : Optional.empty();
     }
 
@@ -98,8 +98,8 @@ public final class StateLoss {
                 : List.of();
     }
 
-    private static boolean differ(Microservice old, Microservice next, String setting) {
-        return !Objects.equals(settings(old).get(setting), settings(next).get(setting));
+    private static boolean settingDiffers(Microservice oldRule, Microservice newRule, String setting) {
+        return !Objects.equals(settings(oldRule).get(setting), settings(newRule).get(setting));
     }
 
     private static Map<String, Object> settings(Microservice rule) {

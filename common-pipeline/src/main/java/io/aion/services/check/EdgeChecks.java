@@ -28,20 +28,20 @@ public final class EdgeChecks implements ServicesCheck {
     public void check(ServicesDraft draft, Faults faults) {
         for (Microservice service : draft.file().microservices().values()) {
             service.nextService().forEach((key, targets) -> {
-                Set<Next> seen = new HashSet<>();
+                Set<Next> seenTargets = new HashSet<>();
                 for (int i = 0; i < targets.size(); i++) {
                     Edge edge = new Edge(draft, service, key, i, targets.get(i));
                     // Compare by name and device only, whatever the pattern and priority.
-                    if (!seen.add(new Next(edge.next.name(), Pattern.SAME, edge.next.device()))) {
+                    if (!seenTargets.add(new Next(edge.next.name(), Pattern.SAME, edge.next.device()))) {
                         faults.error(
-                                edge.at("name"),
+                                edge.positionOf("name"),
                                 "'" + edge.next.name() + "' is given twice for '" + key + "'",
                                 "remove one");
                     }
                     if (edge.next.device().isEmpty()) {
                         if (edge.next.urgent()) {
                             faults.warning(
-                                    edge.at("priority"),
+                                    edge.positionOf("priority"),
                                     "'priority' has an effect only on the way to another device",
                                     "remove it, or add 'device'");
                         }
@@ -56,7 +56,7 @@ public final class EdgeChecks implements ServicesCheck {
             }
             if (service.withoutKanban() && !service.nextService().isEmpty()) {
                 faults.warning(
-                        draft.keyOf(service, "nextService"),
+                        draft.keyPositionOf(service, "nextService"),
                         "'" + service.name() + "' has 'withoutKanban: yes', so 'nextService' has no effect",
                         "remove one of the two");
             }
@@ -67,7 +67,7 @@ public final class EdgeChecks implements ServicesCheck {
     private static void checkDefaultTypo(ServicesDraft draft, Microservice service, String key, Faults faults) {
         if (Spelling.isTypoOf(key, Kanban.DEFAULT_KEY)) {
             faults.warning(
-                    draft.keyOf(service, "nextService", key),
+                    draft.keyPositionOf(service, "nextService", key),
                     "only kanban with the connection key '" + key + "' take this entry; '" + service.name()
                             + "' has none for the others",
                     ScalarReader.didYouMean(Kanban.DEFAULT_KEY));
@@ -76,10 +76,10 @@ public final class EdgeChecks implements ServicesCheck {
 
     private static void checkRemote(Edge edge, Faults faults) {
         String device = edge.next.device();
-        Set<String> devices = edge.draft.names("devices");
+        Set<String> devices = edge.draft.namesIn("devices");
         if (!devices.contains(device)) {
             faults.error(
-                    edge.at("device"),
+                    edge.positionOf("device"),
                     "'" + edge.next.name() + "' is on the device '" + device + "', which is not in 'devices'",
                     suggestion(device, devices, "devices"));
         }
@@ -88,31 +88,31 @@ public final class EdgeChecks implements ServicesCheck {
     private static void checkLocal(Edge edge, Faults faults) {
         ServicesDraft draft = edge.draft;
         String name = edge.next.name();
-        Optional<Microservice> found = draft.file().microservice(name);
-        if (found.isEmpty()) {
-            Set<String> names = draft.names("microservices");
+        Optional<Microservice> declaredTarget = draft.file().microservice(name);
+        if (declaredTarget.isEmpty()) {
+            Set<String> names = draft.namesIn("microservices");
             if (!names.contains(name)) {
                 faults.error(
-                        edge.at("name"),
-                        "'" + name + "' is the next service of '" + edge.from.name() + "' but not in the file",
+                        edge.positionOf("name"),
+                        "'" + name + "' is the next service of '" + edge.sender.name() + "' but not in the file",
                         suggestion(name, names, "microservices"));
             }
             return;
         }
-        Microservice target = found.get();
+        Microservice target = declaredTarget.get();
         if (target.withoutKanban()) {
             faults.error(
-                    edge.at("name"),
+                    edge.positionOf("name"),
                     "'" + name + "' has 'withoutKanban: yes', so it has no queue for kanban",
                     "remove this entry, or 'withoutKanban' there");
         }
         checkNodes(edge, target, faults);
-        boolean scalesKnown = draft.isValid(edge.from, "scale") && draft.isValid(target, "scale");
-        if (edge.next.pattern() == Pattern.SAME && scalesKnown && edge.from.scale() != target.scale()) {
+        boolean areScalesValid = draft.isValid(edge.sender, "scale") && draft.isValid(target, "scale");
+        if (edge.next.pattern() == Pattern.SAME && areScalesValid && edge.sender.scale() != target.scale()) {
             faults.warning(
-                    edge.at("name"),
-                    scaleMismatch(edge.from, target),
-                    edge.from.scale() > target.scale()
+                    edge.positionOf("name"),
+                    describeScaleMismatch(edge.sender, target),
+                    edge.sender.scale() > target.scale()
                             ? "pattern \"0\" sends all kanban to number 1"
                             : sharingHint(target));
         }
@@ -123,29 +123,29 @@ public final class EdgeChecks implements ServicesCheck {
      * because files for aion-core (AION's predecessor) often mix both.
      */
     private static void checkNodes(Edge edge, Microservice target, Faults faults) {
-        String from = edge.from.targetNode();
-        String to = target.targetNode();
-        String here = edge.draft.file().deviceName();
-        if (from.equals(to) || (from.isEmpty() && to.equals(here)) || (to.isEmpty() && from.equals(here))) {
+        String senderNode = edge.sender.targetNode();
+        String targetNode = target.targetNode();
+        String ownDevice = edge.draft.file().deviceName();
+        if (senderNode.equals(targetNode) || (senderNode.isEmpty() && targetNode.equals(ownDevice)) || (targetNode.isEmpty() && senderNode.equals(ownDevice))) {
             return;
         }
         // A group is a name pattern for workers, such as cell-*. Only the master, which manages the workers, knows
         // which nodes match.
-        if (Device.isGroup(from) || Device.isGroup(to)) {
+        if (Device.isGroup(senderNode) || Device.isGroup(targetNode)) {
             return;
         }
-        String message = "'" + edge.from.name() + "' runs on " + node(edge.from) + " and '" + target.name() + "' on "
-                + node(target) + ": AION can't pass kanban between nodes";
+        String message = "'" + edge.sender.name() + "' runs on " + describeNode(edge.sender) + " and '" + target.name() + "' on "
+                + describeNode(target) + ": AION can't pass kanban between nodes";
         String hint = "give both the same targetNode";
-        if (from.isEmpty() || to.isEmpty()) {
-            faults.warning(edge.at("name"), message, hint + ", unless that is this node");
+        if (senderNode.isEmpty() || targetNode.isEmpty()) {
+            faults.warning(edge.positionOf("name"), message, hint + ", unless that is this node");
         } else {
             faults.error(
-                    edge.at("name"), message, hint + ", or join them as workers: aionctl device join CODE --manage");
+                    edge.positionOf("name"), message, hint + ", or join them as workers: aionctl device join CODE --manage");
         }
     }
 
-    private static String scaleMismatch(Microservice from, Microservice to) {
+    private static String describeScaleMismatch(Microservice from, Microservice to) {
         String message = "pattern n between '" + from.name() + "' (scale " + from.scale() + ") and '" + to.name()
                 + "' (scale " + to.scale() + "): ";
         return from.scale() > to.scale()
@@ -163,7 +163,7 @@ public final class EdgeChecks implements ServicesCheck {
                 + "' with 'multiple: yes', 'always: yes' and 'minInstances: " + to.scale() + "'";
     }
 
-    private static String node(Microservice service) {
+    private static String describeNode(Microservice service) {
         return service.targetNode().isEmpty() ? "this node" : "node '" + service.targetNode() + "'";
     }
 
@@ -179,12 +179,12 @@ public final class EdgeChecks implements ServicesCheck {
     }
 
     /**
-     * The target {@code next} of the microservice {@code from}, at {@code index} in the list under the connection key.
+     * The target {@code next} of the microservice {@code sender}, at {@code index} in the list under the connection key.
      */
-    private record Edge(ServicesDraft draft, Microservice from, String key, int index, Next next) {
+    private record Edge(ServicesDraft draft, Microservice sender, String key, int index, Next next) {
 
-        FilePosition at(String part) {
-            return draft.of(from, "nextService", key, index, part);
+        FilePosition positionOf(String targetKey) {
+            return draft.positionOf(sender, "nextService", key, index, targetKey);
         }
     }
 }

@@ -19,62 +19,62 @@ public final class NameChecks implements ServicesCheck {
     /** The maximum length of a queue name or routing key in AMQP 0-9-1. */
     private static final int AMQP_MAX_BYTES = 255;
 
-    private static final String HOST_NAME = "[a-z0-9]([a-z0-9-]*[a-z0-9])?";
+    private static final String HOST_NAME_REGEX = "[a-z0-9]([a-z0-9-]*[a-z0-9])?";
 
     @Override
     public void check(ServicesDraft draft, Faults faults) {
         ServicesFile file = draft.file();
         for (Microservice service : file.microservices().values()) {
             if (TextRules.SERVICE_NAME.problem(service.name()).isEmpty()
-                    && !service.name().matches(HOST_NAME)) {
+                    && !service.name().matches(HOST_NAME_REGEX)) {
                 faults.warning(
-                        draft.keyOf(service),
+                        draft.keyPositionOf(service),
                         "the name '" + service.name() + "' does not work on Kubernetes",
                         "names there have only lower-case letters, digits and '-'");
             }
-            service.nextService().keySet().forEach(key -> checkKey(draft, faults, service, key));
+            service.nextService().keySet().forEach(key -> checkConnectionKey(draft, faults, service, key));
             service.nextService().forEach((key, targets) -> {
                 for (int i = 0; i < targets.size(); i++) {
-                    checkQueue(draft, faults, service, key, i, targets.get(i));
+                    checkDeviceQueueName(draft, faults, service, key, i, targets.get(i));
                 }
             });
         }
         file.devices().keySet().forEach(device -> checkDeviceName(draft, faults, device));
         if (!file.deviceName().isEmpty() && file.devices().containsKey(file.deviceName())) {
             faults.warning(
-                    draft.keyAt("devices", file.deviceName()),
+                    draft.keyPositionAt("devices", file.deviceName()),
                     "'" + file.deviceName() + "' is the name of this device (deviceName), so the entry has no effect",
                     "");
         }
         checkRenames(draft, faults);
     }
 
-    private static void checkKey(ServicesDraft draft, Faults faults, Microservice service, String key) {
+    private static void checkConnectionKey(ServicesDraft draft, Faults faults, Microservice service, String key) {
         // Measure the longest routing key, which is that of the highest instance number.
-        int bytes = bytes(Names.afterKey(key, MicroserviceKeys.MAX_SCALE));
-        if (bytes > AMQP_MAX_BYTES && TextRules.CONNECTION_KEY.problem(key).isEmpty()) {
+        int length = utf8Length(Names.afterKey(key, MicroserviceKeys.MAX_SCALE));
+        if (length > AMQP_MAX_BYTES && TextRules.CONNECTION_KEY.problem(key).isEmpty()) {
             faults.error(
-                    draft.keyOf(service, "nextService", key),
-                    "the connection key is too long: with the instance number it has " + bytes
+                    draft.keyPositionOf(service, "nextService", key),
+                    "the connection key is too long: with the instance number it has " + length
                             + " bytes, RabbitMQ allows " + AMQP_MAX_BYTES,
                     "each '.', '*', '#' and '%' counts as three");
         }
         if (key.equals("service-broker")) {
             faults.warning(
-                    draft.keyOf(service, "nextService", key),
+                    draft.keyPositionOf(service, "nextService", key),
                     "the connection key 'service-broker' is reserved: microservices use it to tell AION that they end",
                     "use another");
         }
     }
 
-    private static void checkQueue(
-            ServicesDraft draft, Faults faults, Microservice service, String key, int i, Next next) {
+    private static void checkDeviceQueueName(
+            ServicesDraft draft, Faults faults, Microservice service, String key, int index, Next next) {
         if (!next.device().isEmpty()) {
-            int bytes = bytes(Names.deviceQueue(next.device(), next.name(), MicroserviceKeys.MAX_SCALE, next.urgent()));
-            if (bytes > AMQP_MAX_BYTES) {
+            int length = utf8Length(Names.deviceQueue(next.device(), next.name(), MicroserviceKeys.MAX_SCALE, next.urgent()));
+            if (length > AMQP_MAX_BYTES) {
                 faults.error(
-                        draft.of(service, "nextService", key, i, "device"),
-                        "the names of device and service are too long: the name of their queue has " + bytes
+                        draft.positionOf(service, "nextService", key, index, "device"),
+                        "the names of device and service are too long: the name of their queue has " + length
                                 + " bytes, RabbitMQ allows " + AMQP_MAX_BYTES,
                         "each '.' counts as three");
             }
@@ -86,41 +86,41 @@ public final class NameChecks implements ServicesCheck {
      * only on the device's name, this is the longest.
      */
     private static void checkDeviceName(ServicesDraft draft, Faults faults, String device) {
-        int bytes = bytes(Names.deviceBindingKey(device));
-        if (bytes > AMQP_MAX_BYTES) {
+        int length = utf8Length(Names.deviceBindingKey(device));
+        if (length > AMQP_MAX_BYTES) {
             faults.error(
-                    draft.keyAt("devices", device),
-                    "the device's name is too long: the binding to its queue has " + bytes + " bytes, RabbitMQ allows "
+                    draft.keyPositionAt("devices", device),
+                    "the device's name is too long: the binding to its queue has " + length + " bytes, RabbitMQ allows "
                             + AMQP_MAX_BYTES,
                     "each '.' counts as three");
         }
     }
 
     private static void checkRenames(ServicesDraft draft, Faults faults) {
-        Map<String, String> taken = new HashMap<>();
+        Map<String, String> successorsByOldName = new HashMap<>();
         for (Microservice service : draft.file().microservices().values()) {
-            String from = service.renamedFrom();
-            if (from.isEmpty()) {
+            String oldName = service.renamedFrom();
+            if (oldName.isEmpty()) {
                 continue;
             }
-            FilePosition at = draft.of(service, "renamedFrom");
-            if (draft.names("microservices").contains(from)) {
+            FilePosition position = draft.positionOf(service, "renamedFrom");
+            if (draft.namesIn("microservices").contains(oldName)) {
                 faults.error(
-                        at,
-                        "'renamedFrom: " + from + "' names a microservice that is still in the file",
+                        position,
+                        "'renamedFrom: " + oldName + "' names a microservice that is still in the file",
                         "remove one of the two");
             }
-            String other = taken.putIfAbsent(from.toLowerCase(Locale.ROOT), service.name());
-            if (other != null) {
+            String otherSuccessor = successorsByOldName.putIfAbsent(oldName.toLowerCase(Locale.ROOT), service.name());
+            if (otherSuccessor != null) {
                 faults.error(
-                        at,
-                        "'renamedFrom: " + from + "' is also set for '" + other + "'",
+                        position,
+                        "'renamedFrom: " + oldName + "' is also set for '" + otherSuccessor + "'",
                         "only one of them can take over the kanban");
             }
         }
     }
 
-    private static int bytes(String name) {
+    private static int utf8Length(String name) {
         return name.getBytes(StandardCharsets.UTF_8).length;
     }
 }

@@ -17,45 +17,45 @@ import java.util.regex.Pattern;
 public final class OptionChecks implements ServicesCheck {
 
     /** An interval below this is shorter than the startup of a process. */
-    private static final long SHORT_INTERVAL_MS = 100;
+    private static final long SHORT_INTERVAL_MILLIS = 100;
 
     /** The lowest allowed {@code maxRate}. */
-    private static final long MIN_RATE = 1_000;
+    private static final long MIN_BYTES_PER_SECOND = 1_000;
     /**
      * Matches a whole command line in one entry: a bare program name followed by more words, or any text with an
      * option. A path with spaces does not match.
      */
-    private static final Pattern SEVERAL_WORDS = Pattern.compile("[^/\\s]+\\s+\\S.*|.*\\s-.*", Pattern.DOTALL);
+    private static final Pattern WHOLE_COMMAND_LINE = Pattern.compile("[^/\\s]+\\s+\\S.*|.*\\s-.*", Pattern.DOTALL);
     /** The number of instances above which AION warns, since each needs a process and a quorum queue. */
-    private static final int MANY_INSTANCES = 1_000;
+    private static final int INSTANCE_WARNING_THRESHOLD = 1_000;
 
     @Override
     public void check(ServicesDraft draft, Faults faults) {
-        int instances = 0;
+        int instanceCount = 0;
         for (Microservice service : draft.file().microservices().values()) {
-            instances += service.scale();
+            instanceCount += service.scale();
             checkInterval(draft, service, faults);
             checkModes(draft, service, faults);
             checkCycle(draft, service, faults);
             checkCommand(draft, service, faults);
             checkPersonalData(draft, service, faults);
         }
-        if (instances > MANY_INSTANCES) {
+        if (instanceCount > INSTANCE_WARNING_THRESHOLD) {
             faults.warning(
-                    draft.keyAt("microservices"),
-                    "the file asks for " + instances + " instances, and RabbitMQ needs a queue for each",
+                    draft.keyPositionAt("microservices"),
+                    "the file asks for " + instanceCount + " instances, and RabbitMQ needs a queue for each",
                     "is a 'scale' too large?");
         }
-        if (faults.errors() == 0) {
+        if (faults.errorCount() == 0) {
             draft.file().devices().values().forEach(device -> checkPort(draft, device, faults));
             draft.file().devices().values().forEach(device -> checkRate(draft, device, faults));
         }
     }
 
     private static void checkPort(ServicesDraft draft, Device device, Faults faults) {
-        if (device.addr().isEmpty() && device.aionPort() != Device.AION_PORT) {
+        if (device.addr().isEmpty() && device.aionPort() != Device.DEFAULT_AION_PORT) {
             faults.warning(
-                    draft.keyAt("devices", device.name(), "aionPort"),
+                    draft.keyPositionAt("devices", device.name(), "aionPort"),
                     "'aionPort' has no effect without 'addr'",
                     "add 'addr', or remove it if '" + device.name() + "' connects by itself");
         }
@@ -63,38 +63,38 @@ public final class OptionChecks implements ServicesCheck {
 
     /** Rejects a rate so low that even heartbeats would be late. A rate of 0 means that no limit is set. */
     private static void checkRate(ServicesDraft draft, Device device, Faults faults) {
-        if (device.maxRate() > 0 && device.maxRate() < MIN_RATE) {
+        if (device.maxRate() > 0 && device.maxRate() < MIN_BYTES_PER_SECOND) {
             faults.error(
-                    draft.at("devices", device.name(), "maxRate"),
+                    draft.positionAt("devices", device.name(), "maxRate"),
                     "'maxRate' is less than 1K a second",
                     "to stop the sending, use 'aionctl transfer pause " + device.name() + "'");
         }
     }
 
     private static void checkInterval(ServicesDraft draft, Microservice service, Faults faults) {
-        FilePosition at = draft.of(service, "interval");
-        if (draft.has(service, "interval") && service.interval().isEmpty()) {
-            faults.warning(at, "'interval: 0' means no interval", "remove it");
+        FilePosition position = draft.positionOf(service, "interval");
+        if (draft.hasKey(service, "interval") && service.interval().isEmpty()) {
+            faults.warning(position, "'interval: 0' means no interval", "remove it");
         }
         service.interval().ifPresent(interval -> {
-            if (interval.toMillis() < SHORT_INTERVAL_MS) {
+            if (interval.toMillis() < SHORT_INTERVAL_MILLIS) {
                 faults.warning(
-                        at,
+                        position,
                         "'interval: " + interval.toMillis()
                                 + "' is shorter than a start takes; the unit is milliseconds",
                         "AION skips a start while the microservice still runs");
             }
             if (service.always()) {
                 faults.warning(
-                        at, "'interval' has no effect with 'always: yes', because the microservice always runs", "");
+                        position, "'interval' has no effect with 'always: yes', because the microservice always runs", "");
             }
         });
     }
 
     private static void checkCycle(ServicesDraft draft, Microservice service, Faults faults) {
-        if (service.cycle().isEmpty() && draft.has(service, "onTime") && draft.isValid(service, "cycle")) {
+        if (service.cycle().isEmpty() && draft.hasKey(service, "onTime") && draft.isValid(service, "cycle")) {
             faults.warning(
-                    draft.keyOf(service, "onTime"),
+                    draft.keyPositionOf(service, "onTime"),
                     "'onTime' has no effect without 'cycle'",
                     "add it, as in: cycle: 10ms");
         }
@@ -102,7 +102,7 @@ public final class OptionChecks implements ServicesCheck {
                 && service.withoutKanban()
                 && service.nextService().isEmpty()) {
             faults.warning(
-                    draft.keyOf(service, "cycle"),
+                    draft.keyPositionOf(service, "cycle"),
                     "'cycle' has no effect, because '" + service.name() + "' neither gets nor sends kanban",
                     "AION measures cycles by their kanban");
         }
@@ -110,9 +110,9 @@ public final class OptionChecks implements ServicesCheck {
 
     private static void checkCommand(ServicesDraft draft, Microservice service, Faults faults) {
         if (service.command().size() == 1
-                && SEVERAL_WORDS.matcher(service.command().getFirst()).matches()) {
+                && WHOLE_COMMAND_LINE.matcher(service.command().getFirst()).matches()) {
             faults.warning(
-                    draft.of(service, "command", 0),
+                    draft.positionOf(service, "command", 0),
                     "'command' has all its words in one entry, so AION looks for a program with such a name",
                     "write one entry for each word, as in: [\"python3\", \"main.py\"]");
         }
@@ -128,13 +128,13 @@ public final class OptionChecks implements ServicesCheck {
         }
         if (service.personalData().get().folders().isEmpty()) {
             faults.warning(
-                    draft.keyOf(service, "personalData", "folders"),
+                    draft.keyPositionOf(service, "personalData", "folders"),
                     "'folders' has no entry, so all files of '" + service.name() + "' stay",
                     "add a folder, or remove 'folders' if all its files are about people");
         }
-        draft.emptyKeyAt(service, "personalData", "keep")
-                .ifPresent(at -> faults.warning(
-                        at,
+        draft.emptyKeyPosition(service, "personalData", "keep")
+                .ifPresent(position -> faults.warning(
+                        position,
                         "'keep' has no value, so nothing of '" + service.name() + "' goes by itself",
                         "add a time, as in: keep: 24h"));
     }
@@ -143,35 +143,35 @@ public final class OptionChecks implements ServicesCheck {
     private static void checkModes(ServicesDraft draft, Microservice service, Faults faults) {
         if (service.order() == Order.STRICT && service.multiple()) {
             faults.error(
-                    draft.of(service, "order"),
+                    draft.positionOf(service, "order"),
                     "'order: strict' keeps the order, but 'multiple: yes' does not",
                     "remove one of the two");
         }
-        if (draft.has(service, "maxInstances") && !service.multiple() && draft.isValid(service, "multiple")) {
+        if (draft.hasKey(service, "maxInstances") && !service.multiple() && draft.isValid(service, "multiple")) {
             faults.warning(
-                    draft.keyOf(service, "maxInstances"), "'maxInstances' has an effect only with 'multiple: yes'", "");
+                    draft.keyPositionOf(service, "maxInstances"), "'maxInstances' has an effect only with 'multiple: yes'", "");
         }
-        if (draft.has(service, "minInstances") && draft.isValid(service, "minInstances")) {
+        if (draft.hasKey(service, "minInstances") && draft.isValid(service, "minInstances")) {
             checkMinInstances(draft, service, faults);
         }
         if (service.fast() && service.withoutKanban()) {
             String key = service.inMemory() ? "inMemory" : "fast";
             faults.warning(
-                    draft.keyOf(service, key),
+                    draft.keyPositionOf(service, key),
                     "'" + key + "' has no effect with 'withoutKanban: yes', because there is no queue",
                     "");
         }
         if (service.traced()
                 && draft.isValid(service, "env")
                 && NamedQueues.of(service).map(queues -> queues.to().isEmpty()).orElse(true)) {
-            faults.warning(draft.keyOf(service, "traced"), "'traced' has no effect without a QUEUE_TO in 'env'", "");
+            faults.warning(draft.keyPositionOf(service, "traced"), "'traced' has no effect without a QUEUE_TO in 'env'", "");
         }
     }
 
     private static void checkMinInstances(ServicesDraft draft, Microservice service, Faults faults) {
         if (service.minInstances() > service.maxInstances()) {
             faults.error(
-                    draft.of(service, "minInstances"),
+                    draft.positionOf(service, "minInstances"),
                     "'minInstances: " + service.minInstances() + "' is more than 'maxInstances: "
                             + service.maxInstances() + "'",
                     "for a fixed number of copies, give both the same value");
@@ -179,7 +179,7 @@ public final class OptionChecks implements ServicesCheck {
                 && draft.isValid(service, "multiple")
                 && draft.isValid(service, "always")) {
             faults.warning(
-                    draft.keyOf(service, "minInstances"),
+                    draft.keyPositionOf(service, "minInstances"),
                     "'minInstances' has an effect only with 'multiple: yes' and 'always: yes'",
                     "");
         }

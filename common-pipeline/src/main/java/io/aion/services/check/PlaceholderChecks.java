@@ -18,7 +18,7 @@ public final class PlaceholderChecks implements ServicesCheck {
     private static final Pattern PLACEHOLDER = Pattern.compile("(?U)(?<!\\$)\\{\\$?[^\\W\\d][\\w.]*\\??}");
 
     /** Matches a named MQTT topic level, as in <code>plant/{line}/speed</code>, which is valid in {@code subscribe}. */
-    private static final Pattern NAMED_LEVEL = Pattern.compile("(?U)(?<![^/])\\{\\w+}(?![^/])");
+    private static final Pattern NAMED_TOPIC_LEVEL = Pattern.compile("(?U)(?<![^/])\\{\\w+}(?![^/])");
 
     @Override
     public void check(ServicesDraft draft, Faults faults) {
@@ -28,18 +28,18 @@ public final class PlaceholderChecks implements ServicesCheck {
     }
 
     private static void check(ServicesDraft draft, Microservice service, ReadyMade readyMade, Faults faults) {
-        List<String> literal = ReadyMadeKeys.schema(readyMade.name()).texts("withoutPlaceholders");
-        readyMade.values().forEach((path, text) -> {
+        List<String> literalSettings = ReadyMadeKeys.schema(readyMade.name()).texts("withoutPlaceholders");
+        readyMade.scalarValues().forEach((path, text) -> {
             String setting = path.replaceFirst("\\..*", "");
-            if (!literal.contains(setting)) {
+            if (!literalSettings.contains(setting)) {
                 return;
             }
-            Matcher found = PLACEHOLDER.matcher(
-                    setting.equals("subscribe") ? NAMED_LEVEL.matcher(text).replaceAll("+") : text);
-            if (found.find()) {
+            Matcher placeholder = PLACEHOLDER.matcher(
+                    setting.equals("subscribe") ? NAMED_TOPIC_LEVEL.matcher(text).replaceAll("+") : text);
+            if (placeholder.find()) {
                 faults.warning(
-                        draft.keyOf(service, "readyMade", readyMade.name(), setting),
-                        "'" + setting + "' of " + readyMade.name() + " takes no placeholders, so " + found.group()
+                        draft.keyPositionOf(service, "readyMade", readyMade.name(), setting),
+                        "'" + setting + "' of " + readyMade.name() + " takes no placeholders, so " + placeholder.group()
                                 + " is not replaced",
                         "use one microservice for each value; for this device's name, write $(DEVICE_NAME)");
             }

@@ -19,70 +19,70 @@ public final class PortChecks implements ServicesCheck {
 
     @Override
     public void check(ServicesDraft draft, Faults faults) {
-        Map<String, String> nodePorts = new HashMap<>();
+        Map<String, String> nodePortOwners = new HashMap<>();
         for (Microservice service : draft.file().microservices().values()) {
-            Set<String> names = new HashSet<>();
-            Set<String> ports = new HashSet<>();
+            Set<String> seenNames = new HashSet<>();
+            Set<String> seenPorts = new HashSet<>();
             for (int i = 0; i < service.ports().size(); i++) {
                 Port port = service.ports().get(i);
-                if (!port.name().isEmpty() && !names.add(port.name())) {
+                if (!port.name().isEmpty() && !seenNames.add(port.name())) {
                     faults.error(
-                            draft.of(service, "ports", i, "name"),
+                            draft.positionOf(service, "ports", i, "name"),
                             "two ports of '" + service.name() + "' are called '" + port.name() + "'");
                 }
-                if (!ports.add(port.port() + "/" + port.protocol())) {
+                if (!seenPorts.add(port.port() + "/" + port.protocol())) {
                     faults.error(
-                            draft.of(service, "ports", i, "port"),
+                            draft.positionOf(service, "ports", i, "port"),
                             "port " + port.port() + "/" + port.protocol() + " of '" + service.name()
                                     + "' is given twice");
                 }
                 // A nodePort of 0 means that none is set.
                 if (port.nodePort() != 0) {
-                    FilePosition at = draft.of(service, "ports", i, "nodePort");
-                    claim(nodePorts, port.nodePort(), port.protocol(), service.name(), at, faults);
-                    checkNodePort(draft, service, port, at, faults);
+                    FilePosition position = draft.positionOf(service, "ports", i, "nodePort");
+                    claimNodePort(nodePortOwners, port.nodePort(), port.protocol(), service.name(), position, faults);
+                    checkNodePort(draft, service, port, position, faults);
                 }
             }
         }
         for (UserPage page : draft.file().pages().values()) {
             if (page.nodePort() != 0) {
-                claim(
-                        nodePorts,
+                claimNodePort(
+                        nodePortOwners,
                         page.nodePort(),
                         "TCP",
                         page.name(),
-                        draft.at("pages", page.name(), "nodePort"),
+                        draft.positionAt("pages", page.name(), "nodePort"),
                         faults);
             }
         }
     }
 
     /** Records the owner of a node port, and reports an error if the port already has one. */
-    private static void claim(
-            Map<String, String> taken, int nodePort, String protocol, String user, FilePosition at, Faults faults) {
-        String other = taken.putIfAbsent(nodePort + "/" + protocol, user);
-        if (other != null) {
+    private static void claimNodePort(
+            Map<String, String> owners, int nodePort, String protocol, String owner, FilePosition position, Faults faults) {
+        String previousOwner = owners.putIfAbsent(nodePort + "/" + protocol, owner);
+        if (previousOwner != null) {
             faults.error(
-                    at,
-                    "nodePort " + nodePort + " is already taken by '" + other + "'",
+                    position,
+                    "nodePort " + nodePort + " is already taken by '" + previousOwner + "'",
                     "a port of the device can be used once");
         }
     }
 
     private static void checkNodePort(
-            ServicesDraft draft, Microservice service, Port port, FilePosition at, Faults faults) {
+            ServicesDraft draft, Microservice service, Port port, FilePosition position, Faults faults) {
         if (service.network() != Network.NODE_PORT && draft.isValid(service, "network")) {
-            faults.warning(at, "'nodePort' has an effect only with 'network: NodePort'", "");
+            faults.warning(position, "'nodePort' has an effect only with 'network: NodePort'", "");
         }
         if (port.nodePort() < NODE_PORT_MIN || port.nodePort() > NODE_PORT_MAX) {
             faults.warning(
-                    at,
+                    position,
                     "nodePort " + port.nodePort() + " is not within " + NODE_PORT_MIN + " to " + NODE_PORT_MAX,
                     "Kubernetes refuses others by default");
         }
         if (service.scale() > 1) {
             faults.warning(
-                    at,
+                    position,
                     "with 'scale: " + service.scale() + "' each instance needs nodePort " + port.nodePort(),
                     "only one gets it");
         }

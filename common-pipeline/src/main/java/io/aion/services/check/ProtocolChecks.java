@@ -1,10 +1,10 @@
 package io.aion.services.check;
 
 import io.aion.services.Faults;
-import io.aion.services.shape.Item.Field;
-import io.aion.services.shape.Item.Fields;
-import io.aion.services.shape.Item.Leaf;
-import io.aion.services.shape.Values;
+import io.aion.services.shape.ParsedItem.Field;
+import io.aion.services.shape.ParsedItem.Fields;
+import io.aion.services.shape.ParsedItem.Leaf;
+import io.aion.services.shape.FieldValues;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,7 @@ final class ProtocolChecks {
     /** Matches the start of a named group in a regular expression. Group 1 is its name. */
     private static final Pattern NAMED_GROUP = Pattern.compile("(?<!\\\\)\\(\\?P?<([^=!>][^>]*)>");
     /** Matches a character class, escape, comment or backreference in a regular expression. */
-    private static final Pattern ATOM =
+    private static final Pattern REGEX_ATOM =
             Pattern.compile("\\[\\^?+]?+(?:\\\\.|[^]\\\\])*+]|\\\\.|\\(\\?(?:#|P=)[^)]*\\)", Pattern.DOTALL);
 
     /** Matches the escaped letters that Python rejects. */
@@ -32,49 +32,49 @@ final class ProtocolChecks {
 
     private ProtocolChecks() {}
 
-    static void check(String readyMade, Fields settings, Faults faults) {
-        checkMachines(readyMade, settings, faults);
-        switch (readyMade) {
-            case "mitsubishi" -> checkOctal(settings, faults);
-            case "lines" -> literal(settings, "pattern").ifPresent(pattern -> checkPattern(pattern, settings, faults));
+    static void check(String connector, Fields settings, Faults faults) {
+        checkMachines(connector, settings, faults);
+        switch (connector) {
+            case "mitsubishi" -> checkOctalAddresses(settings, faults);
+            case "lines" -> literalSetting(settings, "pattern").ifPresent(pattern -> checkPattern(pattern, settings, faults));
             case "s7" -> requireTagList("block", settings, faults);
             case "modbus" ->
-                Stream.concat(Stream.of(settings), Values.groups(settings, "units").stream())
+                Stream.concat(Stream.of(settings), FieldValues.groups(settings, "units").stream())
                         .forEach(unit -> requireTagList("countsFrom", unit, faults));
             default -> {}
         }
     }
 
-    private static void checkMachines(String readyMade, Fields settings, Faults faults) {
+    private static void checkMachines(String connector, Fields settings, Faults faults) {
         Field machines = settings.fields().get("machines");
         if (machines == null) {
             return;
         }
-        if (machines.value() instanceof Fields listed
-                && listed.fields().isEmpty()
-                && listed.bad().isEmpty()) {
+        if (machines.value() instanceof Fields inlineMachines
+                && inlineMachines.fields().isEmpty()
+                && inlineMachines.bad().isEmpty()) {
             faults.errorIfNew(machines.keyAt(), "'machines' has no entries", "list them, or name a CSV file");
         }
         // The modbus JSON Schema can't express this: it can have only one 'not', which already forbids 'host' together
         // with 'serial'.
         Stream.of("host", "serial", "units")
-                .filter(key -> readyMade.equals("modbus") && Values.has(settings, key))
+                .filter(key -> connector.equals("modbus") && FieldValues.has(settings, key))
                 .forEach(key -> faults.errorIfNew(
                         machines.keyAt(), "'" + key + "' and 'machines' of modbus exclude each other", "remove one"));
     }
 
-    private static void checkOctal(Fields settings, Faults faults) {
-        String series = Values.text(settings, "series").orElse("");
+    private static void checkOctalAddresses(Fields settings, Faults faults) {
+        String series = FieldValues.text(settings, "series").orElse("");
         if (!Set.of("iQ-F", "FX5").contains(series)) {
             return;
         }
         Stream.of("read", "write")
-                .flatMap(key -> Values.group(settings, key).stream())
-                .flatMap(devices -> devices.fields().keySet().stream().flatMap(name -> literal(devices, name).stream()))
-                .filter(device -> NOT_OCTAL.matcher(device.value().toString()).matches())
-                .forEach(device -> faults.errorIfNew(
-                        device.at(),
-                        "there is no " + device.value() + ", because X and Y are octal on the series " + series,
+                .flatMap(key -> FieldValues.group(settings, key).stream())
+                .flatMap(addresses -> addresses.fields().keySet().stream().flatMap(name -> literalSetting(addresses, name).stream()))
+                .filter(address -> NOT_OCTAL.matcher(address.value().toString()).matches())
+                .forEach(address -> faults.errorIfNew(
+                        address.at(),
+                        "there is no " + address.value() + ", because X and Y are octal on the series " + series,
                         "correct the address or 'series'"));
     }
 
@@ -84,23 +84,23 @@ final class ProtocolChecks {
      */
     private static void requireTagList(String key, Fields settings, Faults faults) {
         Field field = settings.fields().get(key);
-        if (field != null && Values.group(settings, "read").isPresent()) {
+        if (field != null && FieldValues.group(settings, "read").isPresent()) {
             faults.errorIfNew(field.keyAt(), "'" + key + "' has no effect unless 'read' names a tag list", "remove it");
         }
     }
 
     private static void checkPattern(Leaf pattern, Fields settings, Faults faults) {
         String text = pattern.value().toString();
-        syntaxFault(text)
+        findSyntaxError(text)
                 .ifPresent(fault -> faults.errorIfNew(
                         pattern.at(),
                         "'pattern' is not a Python regular expression: " + fault,
                         "correct it; a sign that means itself needs a backslash before it"));
-        Set<String> groups =
+        Set<String> groupNames =
                 NAMED_GROUP.matcher(text).results().map(group -> group.group(1)).collect(Collectors.toSet());
         // A name with '$' may contain a variable, whose value is known only at startup.
-        Values.list(settings, "numbers").stream()
-                .filter(name -> !groups.contains(name) && !name.contains("$"))
+        FieldValues.list(settings, "numbers").stream()
+                .filter(name -> !groupNames.contains(name) && !name.contains("$"))
                 .forEach(name -> faults.errorIfNew(
                         Objects.requireNonNull(settings.fields().get("numbers")).keyAt(),
                         "'numbers' takes named groups of 'pattern', which has no '" + name + "'",
@@ -111,19 +111,19 @@ final class ProtocolChecks {
      * Returns the syntax error of a Python regular expression, if any. Java's parser checks only the structure, because
      * the dialects differ in group names, escapes and braces.
      */
-    private static Optional<String> syntaxFault(String pattern) {
+    private static Optional<String> findSyntaxError(String pattern) {
         if (PYTHON_ONLY.matcher(pattern).find()) {
             return Optional.empty();
         }
         // Replace everything that differs between the dialects by a plain letter or a plain group.
         String structure =
-                NAMED_GROUP.matcher(ATOM.matcher(pattern).replaceAll("a")).replaceAll("(");
+                NAMED_GROUP.matcher(REGEX_ATOM.matcher(pattern).replaceAll("a")).replaceAll("(");
         try {
             Pattern.compile(structure.replaceAll("\\{(?!\\d+(?:,\\d*)?})", "a"));
-        } catch (PatternSyntaxException fault) {
-            return Optional.of(fault.getDescription());
+        } catch (PatternSyntaxException e) {
+            return Optional.of(e.getDescription());
         }
-        return ATOM.matcher(pattern)
+        return REGEX_ATOM.matcher(pattern)
                 .results()
                 .filter(atom -> UNKNOWN_ESCAPE.matcher(atom.group()).matches())
                 .map(atom -> "it has no " + atom.group())
@@ -131,7 +131,7 @@ final class ProtocolChecks {
     }
 
     /** Returns a setting unless it contains secrets or variables, which are known only at startup. */
-    private static Optional<Leaf> literal(Fields owner, String key) {
+    private static Optional<Leaf> literalSetting(Fields owner, String key) {
         Field field = owner.fields().get(key);
         return field != null
                         && field.value() instanceof Leaf leaf

@@ -22,15 +22,15 @@ public final class QueueChecks implements ServicesCheck {
     private static final int MAX_NAME_BYTES = 255;
 
     /** Matches {@code ORDER_QUEUE} and {@code QUEUE_NAME}, but not a setting such as {@code QUEUE_SIZE}. */
-    private static final Pattern QUEUE_LIKE =
+    private static final Pattern QUEUE_VARIABLE =
             Pattern.compile("(?i)(.*_)?QUEUES?(_(NAMES?|ORIGIN|FROM|TO|IN|OUT|INPUT|OUTPUT)(_.*|\\d+)?)?");
 
     /** Matches a URL whose host is this device's RabbitMQ, or a variable that is assumed to name it. */
-    private static final Pattern THIS_DEVICE =
+    private static final Pattern LOCAL_RABBITMQ_URL =
             Pattern.compile("(?i)(//|@)(rabbitmq|localhost|127\\.[\\d.]+|\\[::1]|\\$.*)([:/?]|$)");
 
     /** The name prefixes of the queues that AION manages itself. */
-    private static final List<String> AION_QUEUES = List.of(
+    private static final List<String> AION_QUEUE_PREFIXES = List.of(
             Names.BEFORE_PREFIX,
             Names.DEVICE_PREFIX,
             Names.TO_PREFIX,
@@ -41,19 +41,19 @@ public final class QueueChecks implements ServicesCheck {
 
     @Override
     public void check(ServicesDraft draft, Faults faults) {
-        Map<Microservice, NamedQueues> all = new LinkedHashMap<>();
+        Map<Microservice, NamedQueues> queuesByService = new LinkedHashMap<>();
         draft.file()
                 .microservices()
                 .values()
-                .forEach(service -> NamedQueues.of(service).ifPresent(queues -> all.put(service, queues)));
-        Set<String> read = new HashSet<>();
-        Map<String, String> readIn = new LinkedHashMap<>();
-        all.values()
-                .forEach(queues -> queues.read().forEach(queue -> {
-                    read.add(queueId(queues, queue));
-                    readIn.put(queue, vhost(queues));
+                .forEach(service -> NamedQueues.of(service).ifPresent(queues -> queuesByService.put(service, queues)));
+        Set<String> readQueueIds = new HashSet<>();
+        Map<String, String> vhostsByReadQueue = new LinkedHashMap<>();
+        queuesByService.values()
+                .forEach(queues -> queues.inputQueues().forEach(queue -> {
+                    readQueueIds.add(queueId(queues, queue));
+                    vhostsByReadQueue.put(queue, vhost(queues));
                 }));
-        all.forEach((service, queues) -> {
+        queuesByService.forEach((service, queues) -> {
             // Check the queues that the microservice reads, and then those that it writes. The key is the variable's
             // name.
             queues.from()
@@ -63,9 +63,9 @@ public final class QueueChecks implements ServicesCheck {
             queues.to()
                     .forEach((key, names) -> names.forEach(queue -> {
                         checkName(draft, service, key, queue, faults);
-                        if (!read.contains(queueId(queues, queue))
-                                && AION_QUEUES.stream().noneMatch(queue::startsWith)) {
-                            warnUnread(draft, service, key, queue, queues, readIn, faults);
+                        if (!readQueueIds.contains(queueId(queues, queue))
+                                && AION_QUEUE_PREFIXES.stream().noneMatch(queue::startsWith)) {
+                            warnUnread(draft, service, key, queue, queues, vhostsByReadQueue, faults);
                         }
                     }));
         });
@@ -77,23 +77,23 @@ public final class QueueChecks implements ServicesCheck {
      * names. Numbers, booleans, references to other queue variables and AION's own queues are exempt.
      */
     private static void checkVariables(ServicesDraft draft, Microservice service, Faults faults) {
-        Set<String> known = new HashSet<>();
+        Set<String> recognizedValues = new HashSet<>();
         NamedQueues.of(service).ifPresent(queues -> {
-            queues.from().keySet().forEach(key -> known.add(service.env().get(key)));
-            queues.to().keySet().forEach(key -> known.add(service.env().get(key)));
+            queues.from().keySet().forEach(key -> recognizedValues.add(service.env().get(key)));
+            queues.to().keySet().forEach(key -> recognizedValues.add(service.env().get(key)));
         });
         service.env().forEach((key, value) -> {
-            if (QUEUE_LIKE.matcher(key).matches()
-                    && !known.contains(value)
+            if (QUEUE_VARIABLE.matcher(key).matches()
+                    && !recognizedValues.contains(value)
                     && !value.matches("(?i)\\d*|true|false|yes|no|\\$\\(\\w*QUEUE\\w*\\)")
-                    && AION_QUEUES.stream().noneMatch(value::startsWith)) {
+                    && AION_QUEUE_PREFIXES.stream().noneMatch(value::startsWith)) {
                 faults.warning(
-                        draft.of(service, "env", key),
+                        draft.positionOf(service, "env", key),
                         "'" + key + "' seems to name a queue, but AION neither creates nor watches it",
-                        key.startsWith("RMQ_") && !service.env().containsKey(NamedQueues.ADDRESS)
+                        key.startsWith("RMQ_") && !service.env().containsKey(NamedQueues.ADDRESS_VARIABLE)
                                 ? "also set RMQ_ADDRESS, RMQ_PORT, RMQ_USER, RMQ_PASS and RMQ_VHOST"
                                 : "if it is on RabbitMQ, also name it in "
-                                        + (service.env().containsKey(NamedQueues.ADDRESS)
+                                        + (service.env().containsKey(NamedQueues.ADDRESS_VARIABLE)
                                                 ? "RMQ_QUEUE_FROM or RMQ_QUEUE_TO_..."
                                                 : "QUEUE_ORIGIN or QUEUE_TO_..."));
             }
@@ -105,23 +105,23 @@ public final class QueueChecks implements ServicesCheck {
      * named queue.
      */
     private static void checkDelivery(ServicesDraft draft, Microservice service, NamedQueues queues, Faults faults) {
-        boolean elsewhere = queues.url().contains("://")
-                && !THIS_DEVICE.matcher(queues.url()).find();
-        if (queues.origin().isEmpty()
+        boolean isRemote = queues.url().contains("://")
+                && !LOCAL_RABBITMQ_URL.matcher(queues.url()).find();
+        if (queues.workQueue().isEmpty()
                 || InstanceRoutes.of(draft.file()).edges().stream()
                         .noneMatch(edge -> edge.target().equals(service.name()))) {
             return;
         }
         if (service.interval().isPresent()) {
             faults.warning(
-                    draft.of(service, "interval"),
+                    draft.positionOf(service, "interval"),
                     "'" + service.name()
                             + "' is a next service, but gets kanban in its queue only in runs that last over 15 s",
                     "use 'always: yes' instead of 'interval'");
         }
-        if (elsewhere) {
+        if (isRemote) {
             faults.warning(
-                    draft.of(service, "env", urlVariable(service, queues)),
+                    draft.positionOf(service, "env", urlVariable(service, queues)),
                     "'" + service.name()
                             + "' is a next service, but AION can't deliver kanban to a queue on another RabbitMQ",
                     "use the host 'rabbitmq' for this device's RabbitMQ");
@@ -130,7 +130,7 @@ public final class QueueChecks implements ServicesCheck {
 
     /** Returns the variable that defines the microservice's RabbitMQ URL. */
     private static String urlVariable(Microservice service, NamedQueues queues) {
-        return queues.url().equals(service.env().get(NamedQueues.URL)) ? NamedQueues.URL : NamedQueues.ADDRESS;
+        return queues.url().equals(service.env().get(NamedQueues.URL_VARIABLE)) ? NamedQueues.URL_VARIABLE : NamedQueues.ADDRESS_VARIABLE;
     }
 
     private static void warnUnread(
@@ -139,16 +139,16 @@ public final class QueueChecks implements ServicesCheck {
             String key,
             String queue,
             NamedQueues queues,
-            Map<String, String> readIn,
+            Map<String, String> vhostsByReadQueue,
             Faults faults) {
-        String elsewhere = readIn.get(queue);
-        Optional<String> near = Spelling.nearest(queue, readIn.keySet()).filter(name -> Spelling.isTypoOf(queue, name));
-        String hint = elsewhere != null
-                ? "it is read in the virtual host '" + elsewhere + "', but written in '" + vhost(queues) + "'"
-                : near.map(ScalarReader::didYouMean)
+        String readerVhost = vhostsByReadQueue.get(queue);
+        Optional<String> similarQueue = Spelling.nearest(queue, vhostsByReadQueue.keySet()).filter(name -> Spelling.isTypoOf(queue, name));
+        String hint = readerVhost != null
+                ? "it is read in the virtual host '" + readerVhost + "', but written in '" + vhost(queues) + "'"
+                : similarQueue.map(ScalarReader::didYouMean)
                         .orElse("its messages stay there until a microservice has it as QUEUE_ORIGIN");
         faults.warning(
-                draft.of(service, "env", key), "no microservice of the file reads the queue '" + queue + "'", hint);
+                draft.positionOf(service, "env", key), "no microservice of the file reads the queue '" + queue + "'", hint);
     }
 
     /**
@@ -161,8 +161,8 @@ public final class QueueChecks implements ServicesCheck {
                 && queues.virtualHost().isEmpty()) {
             String key = urlVariable(service, queues);
             faults.warning(
-                    draft.of(service, "env", key),
-                    key.equals(NamedQueues.URL)
+                    draft.positionOf(service, "env", key),
+                    key.equals(NamedQueues.URL_VARIABLE)
                             ? "'RABBITMQ_URL' of '" + service.name() + "' is not a valid URL"
                             : "the RMQ_ variables of '" + service.name() + "' do not form a valid URL",
                     "as in: amqp://user:password@rabbitmq:5672/vhost, with special characters as %XX");
@@ -170,14 +170,14 @@ public final class QueueChecks implements ServicesCheck {
     }
 
     private static void checkName(ServicesDraft draft, Microservice service, String key, String queue, Faults faults) {
-        int bytes = queue.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > MAX_NAME_BYTES) {
+        int length = queue.getBytes(StandardCharsets.UTF_8).length;
+        if (length > MAX_NAME_BYTES) {
             faults.error(
-                    draft.of(service, "env", key),
-                    "the queue name in '" + key + "' has " + bytes + " bytes; RabbitMQ allows " + MAX_NAME_BYTES);
+                    draft.positionOf(service, "env", key),
+                    "the queue name in '" + key + "' has " + length + " bytes; RabbitMQ allows " + MAX_NAME_BYTES);
         }
         if (queue.startsWith("amq.")) {
-            faults.error(draft.of(service, "env", key), "'" + queue + "' begins with 'amq.', which RabbitMQ reserves");
+            faults.error(draft.positionOf(service, "env", key), "'" + queue + "' begins with 'amq.', which RabbitMQ reserves");
         }
     }
 

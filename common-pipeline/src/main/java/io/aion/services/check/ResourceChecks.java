@@ -18,12 +18,12 @@ public final class ResourceChecks implements ServicesCheck {
         for (Microservice service : draft.file().microservices().values()) {
             checkVolumes(draft, service, faults);
             Map<String, String> limits = service.resources().limits();
-            service.resources().requests().forEach((kind, request) -> {
-                String limit = limits.get(kind);
-                if (limit != null && Amounts.quantity(request).compareTo(Amounts.quantity(limit)) > 0) {
+            service.resources().requests().forEach((resource, request) -> {
+                String limit = limits.get(resource);
+                if (limit != null && Amounts.parseQuantity(request).compareTo(Amounts.parseQuantity(limit)) > 0) {
                     faults.error(
-                            draft.of(service, "resources", "requests", kind),
-                            "'" + service.name() + "' requests " + request + " " + kind + " but is limited to " + limit,
+                            draft.positionOf(service, "resources", "requests", resource),
+                            "'" + service.name() + "' requests " + request + " " + resource + " but is limited to " + limit,
                             "a request must not exceed its limit");
                 }
             });
@@ -31,26 +31,26 @@ public final class ResourceChecks implements ServicesCheck {
     }
 
     private static void checkVolumes(ServicesDraft draft, Microservice service, Faults faults) {
-        Set<String> mounted = new HashSet<>();
+        Set<String> containerPaths = new HashSet<>();
         for (int i = 0; i < service.volumeMountPathList().size(); i++) {
             VolumeMount volume = service.volumeMountPathList().get(i);
-            FilePosition at = draft.of(service, "volumeMountPathList", i);
-            if (!mounted.add(volume.container())) {
+            FilePosition position = draft.positionOf(service, "volumeMountPathList", i);
+            if (!containerPaths.add(volume.container())) {
                 faults.error(
-                        at,
+                        position,
                         "two volumes are mounted at '" + volume.container() + "'",
                         "the path in the container comes first");
             }
             if (List.of(volume.host().split("/")).contains("..")) {
                 faults.error(
-                        at,
+                        position,
                         "the path on the host '" + volume.host() + "' contains '..', which Kubernetes refuses",
                         "write the full path");
             }
             if (volume.propagation().equals("Bidirectional")
                     && !service.privileged()
                     && draft.isValid(service, "privileged")) {
-                faults.warning(at, "'Bidirectional' needs 'privileged: yes' on Kubernetes", "");
+                faults.warning(position, "'Bidirectional' needs 'privileged: yes' on Kubernetes", "");
             }
         }
     }

@@ -3,7 +3,7 @@ package io.aion.services.check;
 import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import io.aion.rules.InvalidSettingsException;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
@@ -11,7 +11,7 @@ import io.aion.services.Microservice;
 import io.aion.services.OriginMixing;
 import io.aion.services.ReadyMade;
 import io.aion.services.Spelling;
-import io.aion.services.shape.Item;
+import io.aion.services.shape.ParsedItem;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.TreeSet;
@@ -23,11 +23,11 @@ import java.util.stream.Stream;
  */
 public final class RuleChecks implements ServicesCheck {
 
-    private static final String KEY = "readyMade";
+    private static final String READY_MADE_KEY = "readyMade";
     /** The setting that makes a window send interim results, and the connection key of those results. */
     private static final String SO_FAR = "soFar";
 
-    private static final List<String> PROGRAM_KEYS = List.of(
+    private static final List<String> PROGRAM_ONLY_KEYS = List.of(
             "command",
             "env",
             "interval",
@@ -51,7 +51,7 @@ public final class RuleChecks implements ServicesCheck {
                 for (int i = 0; i < targets.size(); i++) {
                     if (isSchedule(draft, targets.get(i))) {
                         faults.error(
-                                draft.of(service, "nextService", key, i),
+                                draft.positionOf(service, "nextService", key, i),
                                 "'" + targets.get(i).name() + "' is a schedule, which takes no kanban",
                                 "name the microservice that follows it");
                     }
@@ -62,54 +62,54 @@ public final class RuleChecks implements ServicesCheck {
 
     private static void checkSettings(ServicesDraft draft, Microservice service, ReadyMade builtIn, Faults faults) {
         try {
-            Rule.warnings(builtIn.name(), builtIn.settings(), draft.file().ruleContext(service, Limits.NONE))
+            Rule.warnings(builtIn.name(), builtIn.settings(), draft.file().ruleContext(service, LimitTable.NONE))
                     .forEach(issue -> faults.warning(position(draft, service, issue), issue.message(), issue.hint()));
-            if (draft.isValid(service, KEY) && draft.isValid(service, "nextService")) {
-                checkKeys(draft, service, faults);
+            if (draft.isValid(service, READY_MADE_KEY) && draft.isValid(service, "nextService")) {
+                checkConnectionKeys(draft, service, faults);
             }
             // Warn if the rule mixes the readings of several origins, and suggest the value of 'by' that separates
             // them.
             new OriginMixing(draft.file())
-                    .missingBy(service)
-                    .ifPresent(by -> faults.warning(
-                            draft.keyOf(service, KEY),
+                    .suggestedBy(service)
+                    .ifPresent(originField -> faults.warning(
+                            draft.keyPositionOf(service, READY_MADE_KEY),
                             "'" + service.name() + "' mixes the readings of several "
-                                    + (by.equals(Limits.MACHINE) ? "machines" : "topics") + ", so one can hide another",
-                            "to keep them apart, write by: " + by + ". If this is intended, write combine: yes"));
+                                    + (originField.equals(LimitTable.MACHINE_FIELD) ? "machines" : "topics") + ", so one can hide another",
+                            "to keep them apart, write by: " + originField + ". If this is intended, write combine: yes"));
         } catch (InvalidSettingsException e) {
-            e.faults().forEach(fault -> faults.error(position(draft, service, fault), fault.message(), fault.hint()));
+            e.problems().forEach(fault -> faults.error(position(draft, service, fault), fault.message(), fault.hint()));
         }
-        builtIn.values().forEach((path, text) -> {
+        builtIn.scalarValues().forEach((path, text) -> {
             if (text.contains("${secret:")) {
-                faults.error(draft.keyOf(service, KEY), "'" + path + "' names a secret, but a rule gets none", "");
+                faults.error(draft.keyPositionOf(service, READY_MADE_KEY), "'" + path + "' names a secret, but a rule gets none", "");
             }
         });
     }
 
     /** Returns the position in the file of a fault within a rule's setting. */
     private static FilePosition position(
-            ServicesDraft draft, Microservice service, InvalidSettingsException.Setting fault) {
+            ServicesDraft draft, Microservice service, InvalidSettingsException.Problem fault) {
         ReadyMade builtIn = service.readyMade().orElseThrow();
-        FilePosition value = draft.of(
+        FilePosition valuePosition = draft.positionOf(
                 service,
-                Stream.concat(Stream.of(KEY, builtIn.name()), fault.path().stream())
+                Stream.concat(Stream.of(READY_MADE_KEY, builtIn.name()), fault.path().stream())
                         .toArray());
-        String text = builtIn.values().getOrDefault(String.join(".", fault.path()), "");
+        String text = builtIn.scalarValues().getOrDefault(String.join(".", fault.path()), "");
         // The column within a multi-line value is unknown.
-        return new FilePosition(value.line(), value.column() + (text.contains("\n") ? 0 : fault.offset()));
+        return new FilePosition(valuePosition.line(), valuePosition.column() + (text.contains("\n") ? 0 : fault.offset()));
     }
 
     /**
      * Warns about routes for keys that the rule never sends, and requires a separate route for a window's interim
      * results.
      */
-    private static void checkKeys(ServicesDraft draft, Microservice service, Faults faults) {
-        Rule rule = draft.file().rule(service);
+    private static void checkConnectionKeys(ServicesDraft draft, Microservice service, Faults faults) {
+        Rule rule = draft.file().createRule(service);
         ReadyMade builtIn = service.readyMade().orElseThrow();
         for (String key : service.nextService().keySet()) {
-            if (!key.equals(Kanban.DEFAULT_KEY) && !rule.sends(key)) {
+            if (!key.equals(Kanban.DEFAULT_KEY) && !rule.canSendKey(key)) {
                 faults.warning(
-                        draft.keyOf(service, "nextService", key),
+                        draft.keyPositionOf(service, "nextService", key),
                         "'" + service.name() + "' never sends the key '" + key + "'",
                         "docs/ready-made/" + builtIn.name() + ".md names its keys");
             }
@@ -118,7 +118,7 @@ public final class RuleChecks implements ServicesCheck {
                 && !service.nextService().isEmpty()
                 && !service.nextService().containsKey(SO_FAR)) {
             faults.error(
-                    draft.keyOf(service, "nextService"),
+                    draft.keyPositionOf(service, "nextService"),
                     "'" + service.name() + "' also sends open windows, which must not be taken for closed ones",
                     "give them an entry, as in: soFar: [{name: board}], or soFar: []");
         }
@@ -127,8 +127,8 @@ public final class RuleChecks implements ServicesCheck {
     /** Reports an unknown time zone. In that case the parsed model has no zone, although the file has the key. */
     private static void checkTimeZone(ServicesDraft draft, Faults faults) {
         if (draft.file().timeZone().isEmpty()
-                && draft.root().fields().get("timeZone") instanceof Item.Field field
-                && field.value() instanceof Item.Leaf leaf) {
+                && draft.root().fields().get("timeZone") instanceof ParsedItem.Field field
+                && field.value() instanceof ParsedItem.Leaf leaf) {
             String hint = Spelling.hint(
                     leaf.value().toString(),
                     new TreeSet<>(ZoneId.getAvailableZoneIds()),
@@ -138,17 +138,17 @@ public final class RuleChecks implements ServicesCheck {
     }
 
     private static void checkProgramKeys(ServicesDraft draft, Microservice service, Faults faults) {
-        for (String key : PROGRAM_KEYS) {
-            if (draft.has(service, key)) {
+        for (String key : PROGRAM_ONLY_KEYS) {
+            if (draft.hasKey(service, key)) {
                 faults.error(
-                        draft.keyOf(service, key),
+                        draft.keyPositionOf(service, key),
                         "'" + service.name() + "' is a rule, and has no program that could use '" + key + "'",
                         "remove '" + key + "'");
             }
         }
         if (!service.always() || !service.startup()) {
             String key = service.always() ? "startup" : "always";
-            faults.error(draft.keyOf(service, key), "a rule always runs", "remove '" + key + "'");
+            faults.error(draft.keyPositionOf(service, key), "a rule always runs", "remove '" + key + "'");
         }
     }
 

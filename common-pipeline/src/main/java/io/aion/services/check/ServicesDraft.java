@@ -3,11 +3,11 @@ package io.aion.services.check;
 import io.aion.services.FilePosition;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.services.shape.Item;
-import io.aion.services.shape.Item.Field;
-import io.aion.services.shape.Item.Fields;
-import io.aion.services.shape.Item.Items;
-import io.aion.services.shape.Values;
+import io.aion.services.shape.ParsedItem;
+import io.aion.services.shape.ParsedItem.Field;
+import io.aion.services.shape.ParsedItem.Fields;
+import io.aion.services.shape.ParsedItem.Items;
+import io.aion.services.shape.FieldValues;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -23,34 +23,34 @@ import java.util.Set;
 public record ServicesDraft(ServicesFile file, Fields root) {
 
     /** Returns the position of the value at a path, or of its deepest existing ancestor. */
-    FilePosition at(Object... path) {
-        return find(false, path);
+    FilePosition positionAt(Object... path) {
+        return findPosition(false, path);
     }
 
     /** Returns the position of the last key of a path. */
-    FilePosition keyAt(Object... path) {
-        return find(true, path);
+    FilePosition keyPositionAt(Object... path) {
+        return findPosition(true, path);
     }
 
     /** Returns the position of a value within a microservice. */
-    FilePosition of(Microservice service, Object... path) {
-        return at(servicePath(service, path));
+    FilePosition positionOf(Microservice service, Object... path) {
+        return positionAt(servicePath(service, path));
     }
 
     /** Returns the position of a key within a microservice. */
-    FilePosition keyOf(Microservice service, Object... path) {
-        return keyAt(servicePath(service, path));
+    FilePosition keyPositionOf(Microservice service, Object... path) {
+        return keyPositionAt(servicePath(service, path));
     }
 
     /** Returns whether a key of a microservice is free of errors, so that checks may rely on its value. */
     boolean isValid(Microservice service, String key) {
-        return entry(service).map(fields -> !fields.bad().contains(key)).orElse(false);
+        return fieldsOf(service).map(fields -> !fields.bad().contains(key)).orElse(false);
     }
 
     /** Returns the names in a section such as {@code microservices}, including those of invalid entries. */
-    Set<String> names(String section) {
+    Set<String> namesIn(String section) {
         Set<String> names = new LinkedHashSet<>();
-        Values.group(root, section).ifPresent(fields -> {
+        FieldValues.group(root, section).ifPresent(fields -> {
             names.addAll(fields.fields().keySet());
             names.addAll(fields.bad());
         });
@@ -58,53 +58,53 @@ public record ServicesDraft(ServicesFile file, Fields root) {
     }
 
     /** Returns whether a key of a microservice is present and could be parsed. */
-    boolean has(Microservice service, String key) {
-        return entry(service).map(fields -> fields.fields().containsKey(key)).orElse(false);
+    boolean hasKey(Microservice service, String key) {
+        return fieldsOf(service).map(fields -> fields.fields().containsKey(key)).orElse(false);
     }
 
     /**
      * Returns the position of a key that has no value, such as {@code keep} in a microservice's group
      * {@code personalData}. Returns empty if the key is absent or has a value.
      */
-    Optional<FilePosition> emptyKeyAt(Microservice service, String group, String key) {
-        return entry(service)
-                .flatMap(fields -> Values.group(fields, group))
+    Optional<FilePosition> emptyKeyPosition(Microservice service, String group, String key) {
+        return fieldsOf(service)
+                .flatMap(fields -> FieldValues.group(fields, group))
                 .map(fields -> fields.empty().get(key));
     }
 
     /** Returns the parsed keys of a microservice. */
-    Optional<Fields> entry(Microservice service) {
-        return Values.group(root, "microservices").flatMap(services -> Values.group(services, service.name()));
+    Optional<Fields> fieldsOf(Microservice service) {
+        return FieldValues.group(root, "microservices").flatMap(services -> FieldValues.group(services, service.name()));
     }
 
     private static Object[] servicePath(Microservice service, Object... path) {
-        Object[] full = new Object[path.length + 2];
-        full[0] = "microservices";
-        full[1] = service.name();
-        System.arraycopy(path, 0, full, 2, path.length);
-        return full;
+        Object[] fullPath = new Object[path.length + 2];
+        fullPath[0] = "microservices";
+        fullPath[1] = service.name();
+        System.arraycopy(path, 0, fullPath, 2, path.length);
+        return fullPath;
     }
 
-    private FilePosition find(boolean key, Object... path) {
-        Item item = root;
-        FilePosition at = root.at();
+    private FilePosition findPosition(boolean pointsToKey, Object... path) {
+        ParsedItem item = root;
+        FilePosition position = root.at();
         for (Object step : path) {
             switch (item) {
                 case Fields fields
                 when fields.fields().get(step) instanceof Field field -> {
                     item = field.value();
-                    at = key ? field.keyAt() : item.at();
+                    position = pointsToKey ? field.keyAt() : item.at();
                 }
                 case Items items
                 when step instanceof Integer index && index < items.items().size() -> {
                     item = items.items().get(index);
-                    at = item.at();
+                    position = item.at();
                 }
                 default -> {
-                    return at;
+                    return position;
                 }
             }
         }
-        return at;
+        return position;
     }
 }

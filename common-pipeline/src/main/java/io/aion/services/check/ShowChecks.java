@@ -8,9 +8,9 @@ import io.aion.services.ShowItem;
 import io.aion.services.Spelling;
 import io.aion.services.UserPage;
 import io.aion.services.keys.ShowKeys;
-import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ScalarReader;
-import io.aion.services.shape.Values;
+import io.aion.services.shape.FieldValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class ShowChecks {
     private static final List<String> KINDS =
             List.of("value", "curve", "alarms", "input", "button", "lookup", "picture", "tiles", "rows", "tags");
     /** The additional keys that each kind of entry allows. */
-    private static final Map<String, List<String>> OPTIONS = Map.of(
+    private static final Map<String, List<String>> OPTIONS_BY_KIND = Map.of(
             "value",
             List.of("label", "unit", "limit", "decimals"),
             "curve",
@@ -51,7 +51,7 @@ final class ShowChecks {
             List.of("show", "label"));
 
     /** Matches the start of an SQL statement that modifies data. */
-    private static final Pattern CHANGES_ROWS = Pattern.compile("(?i)\\s*(insert|update|delete|replace|merge)\\b");
+    private static final Pattern MODIFYING_STATEMENT = Pattern.compile("(?i)\\s*(insert|update|delete|replace|merge)\\b");
     /**
      * Matches a placeholder such as <code>{serial}</code> in an SQL statement. Only simple names match, because braces
      * there may also be JSON or an array.
@@ -69,18 +69,18 @@ final class ShowChecks {
 
     void check() {
         for (UserPage page : draft.file().pages().values()) {
-            Values.group(draft.root(), "pages")
-                    .flatMap(pages -> Values.group(pages, page.name()))
-                    .ifPresent(fields -> Values.groups(fields, "show").forEach(this::checkEntry));
+            FieldValues.group(draft.root(), "pages")
+                    .flatMap(pages -> FieldValues.group(pages, page.name()))
+                    .ifPresent(fields -> FieldValues.groups(fields, "show").forEach(this::checkEntry));
         }
-        long curves = draft.file().pages().values().stream()
-                .flatMap(page -> page.curves().stream())
+        long curveCount = draft.file().pages().values().stream()
+                .flatMap(page -> page.curveFields().stream())
                 .distinct()
                 .count();
-        if (curves > MAX_CURVES) {
+        if (curveCount > MAX_CURVES) {
             faults.error(
-                    draft.keyAt("pages"),
-                    "the pages have " + curves + " different curves; at most " + MAX_CURVES + " are allowed",
+                    draft.keyPositionAt("pages"),
+                    "the pages have " + curveCount + " different curves; at most " + MAX_CURVES + " are allowed",
                     "write 'value' for some of them");
         }
     }
@@ -88,8 +88,8 @@ final class ShowChecks {
     private void checkEntry(Fields entry) {
         // Beside 'picture', 'button' is an option and not a second kind.
         List<String> kinds = KINDS.stream()
-                .filter(kind -> Values.has(entry, kind))
-                .filter(kind -> !(kind.equals("button") && Values.has(entry, "picture")))
+                .filter(kind -> FieldValues.has(entry, kind))
+                .filter(kind -> !(kind.equals("button") && FieldValues.has(entry, "picture")))
                 .toList();
         if (kinds.size() != 1) {
             faults.error(
@@ -100,19 +100,19 @@ final class ShowChecks {
         }
         String kind = kinds.getFirst();
         entry.fields().forEach((key, field) -> {
-            if (!key.equals(kind) && !OPTIONS.getOrDefault(kind, List.of()).contains(key)) {
+            if (!key.equals(kind) && !OPTIONS_BY_KIND.getOrDefault(kind, List.of()).contains(key)) {
                 faults.error(field.keyAt(), "'" + key + "' has no meaning beside '" + kind + "'", "remove it");
             }
         });
-        if (kind.equals("picture") && Values.has(entry, "button") != Values.has(entry, "send")) {
+        if (kind.equals("picture") && FieldValues.has(entry, "button") != FieldValues.has(entry, "send")) {
             faults.error(
                     entry.at(),
                     "a picture needs both 'button' and 'send', or neither",
                     "as in: button: Good, send: {judge: {good: true}}");
         }
-        Values.groups(entry, "show").forEach(this::checkEntry);
+        FieldValues.groups(entry, "show").forEach(this::checkEntry);
         // An entry with valid values yields no item only if it is a button without a usable 'send'.
-        Optional<ShowItem> item = ShowKeys.item(entry, draft.names("microservices"));
+        Optional<ShowItem> item = ShowKeys.buildItem(entry, draft.namesIn("microservices"));
         if (item.isPresent()) {
             checkItem(item.get(), entry.at());
         } else if (entry.bad().isEmpty()) {
@@ -120,29 +120,29 @@ final class ShowChecks {
         }
     }
 
-    private void checkItem(ShowItem item, FilePosition at) {
+    private void checkItem(ShowItem item, FilePosition position) {
         switch (item) {
             case ShowItem.Reading reading ->
-                resolve(reading.field().service(), at)
-                        .ifPresent(service -> checkRead(service, reading.field().path(), at));
-            case ShowItem.Tags tags -> resolve(tags.service(), at);
-            case ShowItem.Repeat repeat -> checkRepeat(repeat, at);
+                resolve(reading.field().service(), position)
+                        .ifPresent(service -> checkRead(service, reading.field().path(), position));
+            case ShowItem.Tags tags -> resolve(tags.service(), position);
+            case ShowItem.Repeat repeat -> checkRepeat(repeat, position);
             case ShowItem.Lookup lookup ->
-                resolve(lookup.service(), at).ifPresent(service -> checkLookup(lookup, service, at));
+                resolve(lookup.service(), position).ifPresent(service -> checkLookup(lookup, service, position));
             case ShowItem.Picture picture -> {
-                resolve(picture.service(), at);
-                picture.button().ifPresent(button -> checkItem(button, at));
+                resolve(picture.service(), position);
+                picture.button().ifPresent(button -> checkItem(button, position));
             }
             case ShowItem.Alarms alarms ->
-                alarms.services().forEach(name -> resolve(name, at).ifPresent(service -> checkAlarm(service, at)));
+                alarms.services().forEach(name -> resolve(name, position).ifPresent(service -> checkAlarm(service, position)));
             case ShowItem.Input input ->
-                resolve(input.field().service(), at)
+                resolve(input.field().service(), position)
                         .ifPresent(service ->
-                                checkWrite(service, Set.of(input.field().path()), at));
+                                checkWrite(service, Set.of(input.field().path()), position));
             case ShowItem.Button button ->
-                resolve(button.service(), at)
+                resolve(button.service(), position)
                         .ifPresent(
-                                service -> checkWrite(service, button.metadata().keySet(), at));
+                                service -> checkWrite(service, button.metadata().keySet(), position));
         }
     }
 
@@ -150,48 +150,48 @@ final class ShowChecks {
      * Checks a lookup, a widget that runs an SQL query. The query must have no side effects, because AION does not
      * audit it, and runs it again when the user downloads the result.
      */
-    private void checkLookup(ShowItem.Lookup lookup, Microservice service, FilePosition at) {
+    private void checkLookup(ShowItem.Lookup lookup, Microservice service, FilePosition position) {
         String prefix = "'" + service.name() + "' is a 'lookup', but ";
         String query = service.readyMade()
                 .filter(builtIn -> builtIn.has(Trait.WRITES_ROWS))
-                .map(builtIn -> builtIn.values().get("query"))
+                .map(builtIn -> builtIn.scalarValues().get("query"))
                 .orElse("");
         if (draft.isValid(service, "readyMade")
-                && (query.isEmpty() || CHANGES_ROWS.matcher(query).lookingAt())) {
+                && (query.isEmpty() || MODIFYING_STATEMENT.matcher(query).lookingAt())) {
             faults.error(
-                    at, prefix + "reads no rows", "name a microservice with readyMade: {sql: {query: select ...}}");
+                    position, prefix + "reads no rows", "name a microservice with readyMade: {sql: {query: select ...}}");
         } else if (service.nextService().values().stream().anyMatch(next -> !next.isEmpty())) {
-            faults.error(at, prefix + "has a 'nextService'", "give the screen a query of its own");
+            faults.error(position, prefix + "has a 'nextService'", "give the screen a query of its own");
         }
         PLACEHOLDER
                 .matcher(query)
                 .results()
-                .map(found -> found.group(1))
+                .map(match -> match.group(1))
                 .distinct()
                 .filter(name -> !lookup.fields().containsKey(name))
                 .forEach(name -> faults.error(
-                        at,
+                        position,
                         prefix + "its query needs {" + name + "}",
                         "add it to 'fields', as in: fields: {" + name + ": Its label}"));
     }
 
     /** Checks a {@code tiles} or {@code rows} entry, which repeats its widgets for each value of one field. */
-    private void checkRepeat(ShowItem.Repeat repeat, FilePosition at) {
+    private void checkRepeat(ShowItem.Repeat repeat, FilePosition position) {
         List<ShowItem.Reading> readings = ShowItem.ofType(ShowItem.Reading.class, repeat.show());
         if (readings.isEmpty()
                 && ShowItem.ofType(ShowItem.Tags.class, repeat.show()).isEmpty()
                 && ShowItem.ofType(ShowItem.Alarms.class, repeat.show()).isEmpty()) {
             faults.error(
-                    at,
+                    position,
                     "'" + repeat.kind() + "' needs a 'show' with a value, a curve or alarms",
                     "as in: show: [{value: line.state}]");
         }
         for (String name :
-                readings.stream().map(one -> one.field().service()).distinct().toList()) {
-            draft.file().microservice(name).ifPresent(service -> checkRead(service, repeat.by(), at));
+                readings.stream().map(reading -> reading.field().service()).distinct().toList()) {
+            draft.file().microservice(name).ifPresent(service -> checkRead(service, repeat.by(), position));
             if (repeat.by().startsWith(name + ".")) {
                 faults.warning(
-                        at,
+                        position,
                         "'" + repeat.kind() + "' takes a field without its microservice",
                         ScalarReader.didYouMean(repeat.by().substring(name.length() + 1)));
             }
@@ -199,18 +199,18 @@ final class ShowChecks {
     }
 
     /** Looks up a microservice, and reports an error if the file has none with this name. */
-    private Optional<Microservice> resolve(String name, FilePosition at) {
-        Set<String> known = draft.names("microservices");
-        if (!known.contains(name)) {
-            faults.error(at, "'" + name + "' is in 'show' but not in 'microservices'", Spelling.hint(name, known, ""));
+    private Optional<Microservice> resolve(String name, FilePosition position) {
+        Set<String> serviceNames = draft.namesIn("microservices");
+        if (!serviceNames.contains(name)) {
+            faults.error(position, "'" + name + "' is in 'show' but not in 'microservices'", Spelling.hint(name, serviceNames, ""));
         }
         return draft.file().microservice(name);
     }
 
-    private void checkAlarm(Microservice service, FilePosition at) {
+    private void checkAlarm(Microservice service, FilePosition position) {
         if (draft.isValid(service, "readyMade") && !service.has(Trait.RAISES_ALARMS)) {
             faults.error(
-                    at,
+                    position,
                     "'" + service.name() + "' is in 'alarms', but is not an alarm",
                     "name a microservice with readyMade: {alarm: ...}");
         }
@@ -220,27 +220,27 @@ final class ShowChecks {
      * Reports a field that a machine connector does not read. The connector adds {@code machine} to its readings
      * itself.
      */
-    private void checkRead(Microservice service, String path, FilePosition at) {
+    private void checkRead(Microservice service, String path, FilePosition position) {
         tagNames(service, "read")
                 .filter(names -> Stream.concat(names.stream(), Stream.of("machine"))
                         .noneMatch(name -> path.equals(name) || path.startsWith(name + ".")))
-                .ifPresent(names -> reportUnlisted(service, "read", path, names, at));
+                .ifPresent(names -> reportUnlisted(service, "read", path, names, position));
     }
 
-    private void checkWrite(Microservice service, Set<String> fields, FilePosition at) {
+    private void checkWrite(Microservice service, Set<String> fields, FilePosition position) {
         if (!service.hasQueue()) {
-            faults.error(at, "'show' sends to '" + service.name() + "', which takes no kanban", "name another one");
+            faults.error(position, "'show' sends to '" + service.name() + "', which takes no kanban", "name another one");
             return;
         }
         tagNames(service, "write")
                 .ifPresent(names -> fields.stream()
                         .filter(field -> !names.contains(field))
-                        .forEach(field -> reportUnlisted(service, "write", field, names, at)));
+                        .forEach(field -> reportUnlisted(service, "write", field, names, position)));
     }
 
-    private void reportUnlisted(Microservice service, String key, String field, Set<String> names, FilePosition at) {
+    private void reportUnlisted(Microservice service, String key, String field, Set<String> names, FilePosition position) {
         faults.error(
-                at,
+                position,
                 "'" + field + "' is in 'show' but not in '" + key + "' of '" + service.name() + "'",
                 Spelling.hint(field, names, "add it there, with its address"));
     }
@@ -255,7 +255,7 @@ final class ShowChecks {
                 .filter(readyMade -> readyMade.has(Trait.REACHES_MACHINE) && draft.isValid(service, "readyMade"))
                 .filter(readyMade -> !(readyMade.settings().get(key) instanceof String))
                 .filter(readyMade -> !(readyMade.settings().get("units") instanceof List<?> units
-                        && units.stream().anyMatch(unit -> unit instanceof Map<?, ?> own && own.containsKey(key))))
+                        && units.stream().anyMatch(unit -> unit instanceof Map<?, ?> unitSettings && unitSettings.containsKey(key))))
                 .map(readyMade -> readyMade.settings().get(key) instanceof Map<?, ?> names
                         ? Set.copyOf(
                                 names.keySet().stream().map(Object::toString).toList())

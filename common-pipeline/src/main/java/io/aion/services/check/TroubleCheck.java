@@ -14,19 +14,19 @@ public final class TroubleCheck implements ServicesCheck {
     @Override
     public void check(ServicesDraft draft, Faults faults) {
         String name = draft.file().trouble().to();
-        Set<String> known = draft.names("microservices");
+        Set<String> serviceNames = draft.namesIn("microservices");
         String prefix = "'trouble' goes to '" + name + "', which ";
-        if (!name.isEmpty() && !known.contains(name)) {
+        if (!name.isEmpty() && !serviceNames.contains(name)) {
             faults.error(
-                    draft.at("trouble", "to"),
+                    draft.positionAt("trouble", "to"),
                     prefix + "is not a microservice of this device",
                     Spelling.hint(
-                            name, known, "name one without 'targetNode'; a master also reports its workers' trouble"));
+                            name, serviceNames, "name one without 'targetNode'; a master also reports its workers' trouble"));
         } else if (draft.file()
                 .microservice(name)
-                .filter(to -> !to.hasQueue() || (to.isRule() && to.has(Trait.SOURCE)))
+                .filter(receiver -> !receiver.hasQueue() || (receiver.isRule() && receiver.has(Trait.SOURCE)))
                 .isPresent()) {
-            faults.error(draft.at("trouble", "to"), prefix + "takes no kanban", "name another one");
+            faults.error(draft.positionAt("trouble", "to"), prefix + "takes no kanban", "name another one");
         }
     }
 }

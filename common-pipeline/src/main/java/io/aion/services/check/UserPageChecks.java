@@ -22,22 +22,22 @@ public final class UserPageChecks implements ServicesCheck {
 
     @Override
     public void check(ServicesDraft draft, Faults faults) {
-        Map<Integer, String> ports = new HashMap<>();
+        Map<Integer, String> pagesByPort = new HashMap<>();
         for (UserPage page : draft.file().pages().values()) {
             // Port 0 stands for a missing or invalid port, which has already been reported.
-            String other = page.port() == 0 ? null : ports.putIfAbsent(page.port(), page.name());
-            if (other != null) {
+            String otherPage = page.port() == 0 ? null : pagesByPort.putIfAbsent(page.port(), page.name());
+            if (otherPage != null) {
                 faults.error(
-                        draft.at("pages", page.name(), "port"),
-                        "port " + page.port() + " is already taken by the page '" + other + "'",
+                        draft.positionAt("pages", page.name(), "port"),
+                        "port " + page.port() + " is already taken by the page '" + otherPage + "'",
                         "each page needs a port of its own");
             }
             checkServices(draft, page, "sends", page.sends(), faults);
             checkServices(draft, page, "follows", page.follows(), faults);
             if (page.access() == UserPage.Access.VIEWER) {
-                writableMachine(draft.file(), page)
+                findMachineWriter(draft.file(), page)
                         .ifPresent(machine -> faults.warning(
-                                draft.at("pages", page.name(), "access"),
+                                draft.positionAt("pages", page.name(), "access"),
                                 "the page '" + page.name() + "' lets every viewer write to the machine '" + machine
                                         + "'",
                                 "write 'access: screen', and give its users the role screen"));
@@ -47,40 +47,40 @@ public final class UserPageChecks implements ServicesCheck {
     }
 
     /** Follows the routes from the page breadth-first, and returns the first microservice that writes to a machine. */
-    private static Optional<String> writableMachine(ServicesFile file, UserPage page) {
-        List<String> reached = new ArrayList<>(page.receivers());
-        for (int i = 0; i < reached.size(); i++) {
-            Optional<Microservice> service = file.microservice(reached.get(i));
+    private static Optional<String> findMachineWriter(ServicesFile file, UserPage page) {
+        List<String> reachable = new ArrayList<>(page.receivers());
+        for (int i = 0; i < reachable.size(); i++) {
+            Optional<Microservice> service = file.microservice(reachable.get(i));
             if (service.flatMap(Microservice::readyMade)
                     .filter(builtIn -> builtIn.has(Trait.REACHES_MACHINE)
                             && builtIn.settings().containsKey("write"))
                     .isPresent()) {
-                return Optional.of(reached.get(i));
+                return Optional.of(reachable.get(i));
             }
             service.stream()
                     .flatMap(sender -> sender.nextService().values().stream().flatMap(List::stream))
                     .map(Microservice.Next::name)
-                    .filter(name -> !reached.contains(name))
-                    .forEach(reached::add);
+                    .filter(name -> !reachable.contains(name))
+                    .forEach(reachable::add);
         }
         return Optional.empty();
     }
 
     private static void checkServices(
             ServicesDraft draft, UserPage page, String key, List<String> names, Faults faults) {
-        Set<String> known = draft.names("microservices");
+        Set<String> serviceNames = draft.namesIn("microservices");
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            FilePosition at = draft.at("pages", page.name(), key, i);
+            FilePosition position = draft.positionAt("pages", page.name(), key, i);
             String prefix = "'" + name + "' is in '" + key + "' of the page '" + page.name() + "'";
-            if (!known.contains(name)) {
-                faults.error(at, prefix + " but not in 'microservices'", Spelling.hint(name, known, ""));
+            if (!serviceNames.contains(name)) {
+                faults.error(position, prefix + " but not in 'microservices'", Spelling.hint(name, serviceNames, ""));
             } else if (key.equals("sends")
                     && draft.file()
                             .microservice(name)
                             .filter(service -> !service.hasQueue())
                             .isPresent()) {
-                faults.error(at, prefix + " but has 'withoutKanban: yes'", "remove one of the two");
+                faults.error(position, prefix + " but has 'withoutKanban: yes'", "remove one of the two");
             }
         }
     }

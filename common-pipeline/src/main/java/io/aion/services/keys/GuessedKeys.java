@@ -18,8 +18,8 @@ final class GuessedKeys implements KeyHints {
 
     /** Keys that users guess for one purpose, and the advice for all of them. */
     private record Guess(String advice, List<String> keys) {
-        Guess(String advice, String keys) {
-            this(advice, List.of(keys.split(" ")));
+        Guess(String advice, String spaceSeparatedKeys) {
+            this(advice, List.of(spaceSeparatedKeys.split(" ")));
         }
     }
 
@@ -47,7 +47,7 @@ final class GuessedKeys implements KeyHints {
             "a rule is a microservice, as in: too-high: {readyMade: {alarm: {when: bar > 180}}}", "rules alarms");
 
     /** Keys that only document an entry, and so are safe to ignore. */
-    private static final List<String> NOTES = List.of("description", "comment", "note", "label");
+    private static final List<String> DOCUMENTATION_KEYS = List.of("description", "comment", "note", "label");
 
     /** Words that have the same meaning inside a longer key, as in {@code runWhen} or {@code cron_expression}. */
     private static final List<String> KEYWORDS = List.of(
@@ -76,37 +76,37 @@ final class GuessedKeys implements KeyHints {
                 .map(word -> word.toLowerCase(Locale.ROOT))
                 .toList();
         // Reduce the name to a keyword in it, or else to lower case without separators: 'rate_limit' is 'ratelimit'.
-        String key = words.stream().filter(KEYWORDS::contains).findFirst().orElse(String.join("", words));
+        String normalizedKey = words.stream().filter(KEYWORDS::contains).findFirst().orElse(String.join("", words));
         if (group == ServicesKeys.FILE) {
-            return advice(key, EDGE, SCHEDULE, RULES);
+            return advice(normalizedKey, EDGE, SCHEDULE, RULES);
         }
         if (group == MicroserviceKeys.MICROSERVICE) {
-            return advice(key, CONDITION, SCHEDULE, THROTTLING, ENABLING, EDGE, FAILURE, PLACEMENT)
+            return advice(normalizedKey, CONDITION, SCHEDULE, THROTTLING, ENABLING, EDGE, FAILURE, PLACEMENT)
                     .or(() -> Optional.of("write it below 'readyMade'")
                             .filter(_ -> ReadyMadeCatalog.names().contains(name)));
         }
-        if (group != MicroserviceKeys.NEXT || NOTES.contains(key)) {
+        if (group != MicroserviceKeys.NEXT_SERVICE || DOCUMENTATION_KEYS.contains(normalizedKey)) {
             return Optional.empty();
         }
         // On a target in 'nextService', reject every other unknown key too, because it is probably meant to affect
         // routing.
-        return advice(key, CONDITION, SCHEDULE, THROTTLING, ENABLING, FAILURE)
+        return advice(normalizedKey, CONDITION, SCHEDULE, THROTTLING, ENABLING, FAILURE)
                 .or(() -> Optional.of(
                         "a next service has name, pattern, device and priority; the rule 'compute' changes fields"
                                 + " and chooses the connection key"));
     }
 
     @Override
-    public Optional<String> placementHint(String name, boolean mapping, Group group) {
-        Optional<String> owner = ServicesKeys.GROUPS.stream()
+    public Optional<String> placementHint(String name, boolean isMapping, Group group) {
+        Optional<String> ownerHint = ServicesKeys.GROUPS.stream()
                 .filter(other -> other != group
                         && other.keys().stream().anyMatch(key -> key.name().equals(name)))
                 .map(other -> "it belongs to " + other.title() + "; check the indentation")
                 .findFirst();
-        if (owner.isEmpty() && group == ServicesKeys.FILE && mapping) {
+        if (ownerHint.isEmpty() && group == ServicesKeys.FILE && isMapping) {
             return Optional.of("indent microservices below 'microservices:'");
         }
-        return owner;
+        return ownerHint;
     }
 
     private static Optional<String> advice(String key, Guess... guesses) {

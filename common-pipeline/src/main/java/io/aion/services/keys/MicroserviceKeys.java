@@ -33,15 +33,15 @@ public final class MicroserviceKeys {
     static final int MAX_ENTRIES = 500;
 
     /** The number of GPUs in today's largest machines. */
-    private static final int MAX_GPU = 16;
+    private static final int MAX_GPUS = 16;
 
-    private static final long YEAR_MS = 365L * 24 * 60 * 60 * 1000;
+    private static final long YEAR_MILLIS = 365L * 24 * 60 * 60 * 1000;
 
     private static final Bool BOOL = new Bool();
 
-    static final WholeNumber PORT = new WholeNumber(1, 65_535, "ports are 16 bits");
+    static final WholeNumber PORT_NUMBER = new WholeNumber(1, 65_535, "ports are 16 bits");
 
-    static final Group NEXT = GuessedKeys.group(
+    static final Group NEXT_SERVICE = GuessedKeys.group(
             "a next service",
             List.of(
                     Key.required(
@@ -69,7 +69,7 @@ public final class MicroserviceKeys {
                             "with `device`: kanban of `high` priority overtake those that already wait for that device",
                             "urgent")));
 
-    public static final Group PORTS = GuessedKeys.group(
+    public static final Group PORT_ENTRY = GuessedKeys.group(
             "a port",
             List.of(
                     Key.of(
@@ -79,10 +79,10 @@ public final class MicroserviceKeys {
                             "name of the port, unique in the microservice"),
                     Key.of("protocol", new Choice(List.of("TCP", "UDP", "SCTP")), "TCP", "protocol"),
                     Key.required(
-                            "port", PORT, "the port that the microservice listens on", "containerPort", "targetPort"),
-                    Key.of("nodePort", PORT, "none", "the port on the device, with `network: NodePort`")));
+                            "port", PORT_NUMBER, "the port that the microservice listens on", "containerPort", "targetPort"),
+                    Key.of("nodePort", PORT_NUMBER, "none", "the port on the device, with `network: NodePort`")));
 
-    public static final Group AMOUNTS = GuessedKeys.group(
+    public static final Group RESOURCE_AMOUNTS = GuessedKeys.group(
                     "requests and limits",
                     List.of(
                             Key.of(
@@ -98,7 +98,7 @@ public final class MicroserviceKeys {
                                     "CPU, written as in Kubernetes: `500m`, `2`",
                                     "cpus")))
             // Also accept the resources of device plugins, such as squat.ai/serial.
-            .withOthers(Key.of(
+            .withPatternKey(Key.of(
                     "[a-z0-9][a-z0-9.-]*/[A-Za-z0-9][A-Za-z0-9._-]*",
                     new Text(TextRule.of("[0-9]+", 9, "a whole number", "1")),
                     "none",
@@ -109,17 +109,17 @@ public final class MicroserviceKeys {
             List.of(
                     Key.of(
                             "requests",
-                            AMOUNTS,
+                            RESOURCE_AMOUNTS,
                             "none",
                             "reserved for the microservice on Kubernetes",
                             "reservations",
                             "request"),
-                    Key.of("limits", AMOUNTS, "none", "the most that it may use on Kubernetes", "limit")));
+                    Key.of("limits", RESOURCE_AMOUNTS, "none", "the most that it may use on Kubernetes", "limit")));
 
     /**
      * The maximum number of folders or fields with personal data. An erasure searches all stored data for each of them.
      */
-    private static final int MAX_PERSONAL = 50;
+    private static final int MAX_PERSONAL_DATA_ENTRIES = 50;
 
     /** This group is strict (the last argument): every unknown key is an error. */
     public static final Group PERSONAL_DATA = new Group(
@@ -127,7 +127,7 @@ public final class MicroserviceKeys {
             List.of(
                     Key.of(
                             "keep",
-                            new Text(TimeSpans.RULE),
+                            new Text(TimeSpans.FORMAT),
                             "until somebody erases it",
                             "how long files, log entries and log lines of the microservice may stay: `90s`, `30m`,"
                                     + " `12h` or `7d`",
@@ -137,7 +137,7 @@ public final class MicroserviceKeys {
                             "ttl"),
                     Key.of(
                             "folders",
-                            new ListOf(new Text(TextRules.DATA_FOLDER), MAX_PERSONAL, "- frames"),
+                            new ListOf(new Text(TextRules.DATA_FOLDER), MAX_PERSONAL_DATA_ENTRIES, "- frames"),
                             "all files of the microservice",
                             "folders with files about people, below `AION_HOME/Data/<service>_<number>`",
                             "folder",
@@ -145,7 +145,7 @@ public final class MicroserviceKeys {
                             "files"),
                     Key.of(
                             "metadata",
-                            new ListOf(new Text(TextRules.METADATA_FIELD), MAX_PERSONAL, "- person.id"),
+                            new ListOf(new Text(TextRules.METADATA_FIELD), MAX_PERSONAL_DATA_ENTRIES, "- person.id"),
                             "none",
                             "fields of the metadata that name a person, by which `aionctl erase person` finds kanban",
                             "fields",
@@ -157,7 +157,7 @@ public final class MicroserviceKeys {
             List.of(
                     Key.of(
                             "command",
-                            new ListOf(new Text(TextRules.ARGUMENT), MAX_ENTRIES, "[\"python3\", \"main.py\"]"),
+                            new ListOf(new Text(TextRules.COMMAND_ARGUMENT), MAX_ENTRIES, "[\"python3\", \"main.py\"]"),
                             "the image's own; without Kubernetes the file `run`",
                             "program and arguments, one entry each",
                             "cmd",
@@ -208,7 +208,7 @@ public final class MicroserviceKeys {
                     Key.of(
                             "interval",
                             // The last argument is the unit, 1 ms, so the user may also write a duration such as 5s.
-                            new WholeNumber(0, YEAR_MS, "it is in milliseconds, and at most a year", 1),
+                            new WholeNumber(0, YEAR_MILLIS, "it is in milliseconds, and at most a year", 1),
                             "none",
                             "time between two starts, in milliseconds",
                             "period"),
@@ -227,7 +227,7 @@ public final class MicroserviceKeys {
                             "nextService",
                             new MapOf(
                                     TextRules.CONNECTION_KEY,
-                                    new ListOf(NEXT, MAX_ENTRIES, "- name: recorder"),
+                                    new ListOf(NEXT_SERVICE, MAX_ENTRIES, "- name: recorder"),
                                     MAX_ENTRIES,
                                     "default: [{name: recorder}]"),
                             "none",
@@ -239,7 +239,7 @@ public final class MicroserviceKeys {
                             "outputs"),
                     Key.of(
                             "ports",
-                            new ListOf(PORTS, MAX_ENTRIES, "- port: 8080"),
+                            new ListOf(PORT_ENTRY, MAX_ENTRIES, "- port: 8080"),
                             "none",
                             "ports that it serves",
                             "expose"),
@@ -249,7 +249,7 @@ public final class MicroserviceKeys {
                             "ClusterIP",
                             "how others reach its ports",
                             "serviceType"),
-                    Key.of("tag", new Text(TextRules.TAG), "latest", "image tag", "image", "version"),
+                    Key.of("tag", new Text(TextRules.IMAGE_TAG), "latest", "image tag", "image", "version"),
                     Key.of(
                             "fromFolder",
                             new Bool(),
@@ -307,7 +307,7 @@ public final class MicroserviceKeys {
                             "runtimeClassName"),
                     Key.of(
                             "gpu",
-                            new WholeNumber(0, MAX_GPU, "no device has more"),
+                            new WholeNumber(0, MAX_GPUS, "no device has more"),
                             "none",
                             "number of GPUs (`nvidia.com/gpu`) reserved for it on Kubernetes",
                             "gpus"),
@@ -343,14 +343,14 @@ public final class MicroserviceKeys {
                             "transient"),
                     Key.of(
                             "cycle",
-                            new Text(Cycle.LENGTH),
+                            new Text(Cycle.LENGTH_FORMAT),
                             "none",
                             "the time in which it must send or handle each kanban. AION measures how often it does",
                             "cycleTime",
                             "deadline"),
                     Key.of(
                             "onTime",
-                            new Text(Cycle.GOAL),
+                            new Text(Cycle.GOAL_FORMAT),
                             Cycle.DEFAULT_GOAL,
                             "how many of its cycles must be on time",
                             "goal"),

@@ -1,10 +1,10 @@
 package io.aion.services.keys;
 
-import static io.aion.services.shape.Values.flag;
-import static io.aion.services.shape.Values.group;
-import static io.aion.services.shape.Values.groups;
-import static io.aion.services.shape.Values.integer;
-import static io.aion.services.shape.Values.list;
+import static io.aion.services.shape.FieldValues.flag;
+import static io.aion.services.shape.FieldValues.group;
+import static io.aion.services.shape.FieldValues.groups;
+import static io.aion.services.shape.FieldValues.integer;
+import static io.aion.services.shape.FieldValues.list;
 
 import io.aion.services.Amounts;
 import io.aion.services.Cycle;
@@ -24,12 +24,12 @@ import io.aion.services.ServicesFile;
 import io.aion.services.TimeSpans;
 import io.aion.services.TroubleTargets;
 import io.aion.services.Volumes;
-import io.aion.services.shape.Item;
-import io.aion.services.shape.Item.Field;
-import io.aion.services.shape.Item.Fields;
-import io.aion.services.shape.Item.Items;
-import io.aion.services.shape.Item.Leaf;
-import io.aion.services.shape.Values;
+import io.aion.services.shape.ParsedItem;
+import io.aion.services.shape.ParsedItem.Field;
+import io.aion.services.shape.ParsedItem.Fields;
+import io.aion.services.shape.ParsedItem.Items;
+import io.aion.services.shape.ParsedItem.Leaf;
+import io.aion.services.shape.FieldValues;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
@@ -46,10 +46,10 @@ public final class ModelBuilder {
 
     private ModelBuilder() {}
 
-    public static ServicesFile file(Fields root) {
+    public static ServicesFile build(Fields root) {
         String deviceName = text(root, "deviceName", "");
         Map<String, Microservice> services =
-                byName(root, "microservices", (field, name) -> microservice(field, name, deviceName));
+                buildByName(root, "microservices", (field, name) -> microservice(field, name, deviceName));
         return new ServicesFile(
                 deviceName,
                 flag(root, "debug"),
@@ -57,9 +57,9 @@ public final class ModelBuilder {
                         .filter(name ->
                                 !name.isEmpty() && ZoneId.getAvailableZoneIds().contains(name))
                         .map(ZoneId::of),
-                byName(root, "devices", ModelBuilder::device),
+                buildByName(root, "devices", ModelBuilder::device),
                 services,
-                byName(root, "pages", (field, name) -> UserPageKeys.page(field, name, services.keySet())),
+                buildByName(root, "pages", (field, name) -> UserPageKeys.buildPage(field, name, services.keySet())),
                 text(root, "aionArchives", ""),
                 trouble(root),
                 Map.of());
@@ -73,7 +73,7 @@ public final class ModelBuilder {
     }
 
     private static Device device(Field field, String name) {
-        Fields fields = fields(field.value());
+        Fields fields = asFields(field.value());
         return new Device(
                 name,
                 text(fields, "addr", ""),
@@ -81,18 +81,18 @@ public final class ModelBuilder {
                 text(fields, "username", ""),
                 text(fields, "password", ""),
                 text(fields, "aionHome", "/var/lib/aion"),
-                (int) integer(fields, "aionPort", Device.AION_PORT),
+                (int) integer(fields, "aionPort", Device.DEFAULT_AION_PORT),
                 // In the model, 0 means unlimited. An explicit 0 is therefore stored as 1, which OptionChecks rejects
                 // as too low.
-                fields.fields().containsKey("maxRate") ? Math.max(1, Amounts.bytes(text(fields, "maxRate", ""))) : 0,
+                fields.fields().containsKey("maxRate") ? Math.max(1, Amounts.toBytes(text(fields, "maxRate", ""))) : 0,
                 list(fields, "allow"),
                 text(fields, "publicKey", ""));
     }
 
     private static Microservice microservice(Field field, String name, String deviceName) {
-        Fields fields = fields(field.value());
-        long interval = integer(fields, "interval", 0);
-        String goal = text(fields, "onTime", "");
+        Fields fields = asFields(field.value());
+        long intervalMillis = integer(fields, "interval", 0);
+        String onTimeGoal = text(fields, "onTime", "");
         int minInstances = (int) integer(fields, "minInstances", 1);
         Optional<ReadyMade> readyMade = readyMade(fields);
         return new Microservice(
@@ -106,9 +106,9 @@ public final class ModelBuilder {
                 flag(fields, "multiple"),
                 minInstances,
                 (int) integer(fields, "maxInstances", Math.max(4, minInstances)),
-                interval == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(interval)),
-                byName(fields, "env", (value, key) -> text(value.value())),
-                byName(fields, "nextService", (value, key) -> targets(value, deviceName)),
+                intervalMillis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(intervalMillis)),
+                buildByName(fields, "env", (value, key) -> text(value.value())),
+                buildByName(fields, "nextService", (value, key) -> targets(value, deviceName)),
                 groups(fields, "ports").stream().map(ModelBuilder::port).toList(),
                 text(fields, "network", "").equals("NodePort") ? Network.NODE_PORT : Network.CLUSTER_IP,
                 text(fields, "tag", "latest"),
@@ -119,7 +119,7 @@ public final class ModelBuilder {
                 text(fields, "serviceAccount", "default"),
                 flag(fields, "withoutKanban"),
                 text(fields, "targetNode", ""),
-                new Resources(amounts(fields, "requests"), amounts(fields, "limits")),
+                new Resources(resourceAmounts(fields, "requests"), resourceAmounts(fields, "limits")),
                 text(fields, "runtimeClass", ""),
                 (int) integer(fields, "gpu", 0),
                 list(fields, "supplementalGroups").stream().map(Long::valueOf).toList(),
@@ -129,7 +129,7 @@ public final class ModelBuilder {
                 flag(fields, "inMemory"),
                 Optional.of(text(fields, "cycle", ""))
                         .filter(length -> !length.isEmpty())
-                        .map(length -> Cycle.read(length, goal.isEmpty() ? Cycle.DEFAULT_GOAL : goal)),
+                        .map(length -> Cycle.parse(length, onTimeGoal.isEmpty() ? Cycle.DEFAULT_GOAL : onTimeGoal)),
                 flag(fields, "traced"),
                 text(fields, "renamedFrom", ""),
                 text(fields, "whenFull", "").equals("dropOldest"),
@@ -142,7 +142,7 @@ public final class ModelBuilder {
     private static List<Next> targets(Field field, String deviceName) {
         return ((Items) field.value())
                 .items().stream()
-                        .map(ModelBuilder::fields)
+                        .map(ModelBuilder::asFields)
                         .map(next -> {
                             String device = text(next, "device", "");
                             return new Next(
@@ -174,17 +174,17 @@ public final class ModelBuilder {
                 .map(data -> new PersonalData(
                         Optional.of(text(data, "keep", ""))
                                 .filter(keep -> !keep.isEmpty())
-                                .map(TimeSpans::read),
+                                .map(TimeSpans::parse),
                         data.fields().containsKey("folders")
                                 ? list(data, "folders").stream()
                                         .map(folder -> folder.replaceFirst("/+$", ""))
                                         .toList()
-                                : PersonalData.ALL,
+                                : PersonalData.ALL_FOLDERS,
                         list(data, "metadata")));
     }
 
     private static Optional<ReadyMade> readyMade(Fields service) {
-        return byName(service, "readyMade", (field, name) -> new ReadyMade(name, unwrap(fields(field.value()))))
+        return buildByName(service, "readyMade", (field, name) -> new ReadyMade(name, unwrap(asFields(field.value()))))
                 .values()
                 .stream()
                 .findFirst();
@@ -192,42 +192,42 @@ public final class ModelBuilder {
 
     /** Converts parsed values to plain maps, lists and scalars, without their positions. */
     private static Map<String, Object> unwrap(Fields fields) {
-        Map<String, Object> plain = new LinkedHashMap<>();
-        fields.fields().forEach((key, field) -> plain.put(key, unwrap(field.value())));
-        return OrderedMaps.copy(plain);
+        Map<String, Object> values = new LinkedHashMap<>();
+        fields.fields().forEach((key, field) -> values.put(key, unwrap(field.value())));
+        return OrderedMaps.copy(values);
     }
 
-    private static Object unwrap(Item item) {
+    private static Object unwrap(ParsedItem item) {
         return switch (item) {
             case Leaf leaf -> leaf.value();
-            case Items items -> items.items().stream().map(each -> unwrap(each)).toList();
+            case Items items -> items.items().stream().map(element -> unwrap(element)).toList();
             case Fields fields -> unwrap(fields);
         };
     }
 
-    private static Map<String, String> amounts(Fields service, String key) {
+    private static Map<String, String> resourceAmounts(Fields service, String key) {
         return group(service, "resources")
-                .map(resources -> byName(resources, key, (value, _) -> text(value.value())))
+                .map(resources -> buildByName(resources, key, (value, _) -> text(value.value())))
                 .orElse(Map.of());
     }
 
     /** Converts each entry of the mapping under a key, and returns the results by name in file order. */
-    private static <V> Map<String, V> byName(Fields parent, String key, BiFunction<Field, String, V> factory) {
+    private static <V> Map<String, V> buildByName(Fields parent, String key, BiFunction<Field, String, V> factory) {
         Map<String, V> result = new LinkedHashMap<>();
         group(parent, key)
-                .ifPresent(all -> all.fields().forEach((name, value) -> result.put(name, factory.apply(value, name))));
+                .ifPresent(section -> section.fields().forEach((name, value) -> result.put(name, factory.apply(value, name))));
         return result;
     }
 
-    private static Fields fields(Item item) {
+    private static Fields asFields(ParsedItem item) {
         return (Fields) item;
     }
 
-    private static String text(Item item) {
+    private static String text(ParsedItem item) {
         return (String) ((Leaf) item).value();
     }
 
     private static String text(Fields fields, String key, String fallback) {
-        return Values.text(fields, key).orElse(fallback);
+        return FieldValues.text(fields, key).orElse(fallback);
     }
 }

@@ -13,7 +13,7 @@ public final class ReadyMadeKeys {
     static final Group GROUP = new Group(
             "'readyMade'",
             ReadyMadeCatalog.names().stream()
-                    .map(name -> schema(name).key(name, name, false))
+                    .map(name -> schema(name).toKey(name, name, false))
                     .toList(),
             true);
 

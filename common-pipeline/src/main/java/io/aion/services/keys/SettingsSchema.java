@@ -30,32 +30,32 @@ public record SettingsSchema(Map<?, ?> keywords) {
      * Matches a text with a secret or variable. Such a text is expanded only at startup, so the schema accepts it and
      * the program validates the result.
      */
-    private static final String HAS_VARIABLE = "[^\\u0000]*\\$(?:\\{secret:|\\()[^\\u0000]*";
+    private static final String TEXT_WITH_VARIABLE = "[^\\u0000]*\\$(?:\\{secret:|\\()[^\\u0000]*";
 
-    private static final Map<String, Integer> UNIT_MILLIS = Map.of("ms", 1, "s", 1_000);
+    private static final Map<String, Integer> MILLIS_PER_UNIT = Map.of("ms", 1, "s", 1_000);
     private static final int MAX_ENTRIES = 500;
     private static final SettingsSchema EMPTY = new SettingsSchema(Map.of());
 
     /** Converts the node to a key of services.yml. If the value is a mapping, messages call it {@code title}. */
-    Key key(String name, String title, boolean required) {
+    Key toKey(String name, String title, boolean required) {
         String description = text("description", "");
-        Shape shape = shape(title);
+        Shape shape = toShape(title);
         if (required) {
             return Key.required(name, shape, description);
         }
-        Object fallback = keywords.get("default");
-        return Key.of(name, shape, fallback == null ? "none" : yaml(fallback, shape instanceof Text), description);
+        Object defaultValue = keywords.get("default");
+        return Key.of(name, shape, defaultValue == null ? "none" : toYaml(defaultValue, shape instanceof Text), description);
     }
 
     /** Returns the node under a keyword, or an empty node. */
-    public SettingsSchema at(String keyword) {
-        return keywords.get(keyword) instanceof Map<?, ?> inner ? new SettingsSchema(inner) : EMPTY;
+    public SettingsSchema child(String keyword) {
+        return keywords.get(keyword) instanceof Map<?, ?> node ? new SettingsSchema(node) : EMPTY;
     }
 
     /** Returns the child nodes by name, in order. */
     public Map<String, SettingsSchema> children() {
         Map<String, SettingsSchema> children = new LinkedHashMap<>();
-        keywords.keySet().forEach(name -> children.put(name.toString(), at(name.toString())));
+        keywords.keySet().forEach(name -> children.put(name.toString(), child(name.toString())));
         return children;
     }
 
@@ -75,7 +75,7 @@ public record SettingsSchema(Map<?, ?> keywords) {
     public String example() {
         return list("examples").stream()
                 .findFirst()
-                .map(item -> yaml(item, false))
+                .map(item -> toYaml(item, false))
                 .orElse("");
     }
 
@@ -84,12 +84,12 @@ public record SettingsSchema(Map<?, ?> keywords) {
         return keywords.get(keyword) instanceof Number number ? number.intValue() : fallback;
     }
 
-    private Shape shape(String title) {
+    private Shape toShape(String title) {
         if (keywords.containsKey("enum")) {
             return new Choice(texts("enum"));
         }
         if (texts("type").equals(List.of("object", "string"))) {
-            return map(title, textShape());
+            return mapShape(title, textShape());
         }
         if (texts("type").equals(List.of("string", "number", "boolean", "null"))) {
             // The argument allows null.
@@ -103,27 +103,27 @@ public record SettingsSchema(Map<?, ?> keywords) {
                         number("minimum", 0),
                         number("maximum", Integer.MAX_VALUE),
                         "",
-                        UNIT_MILLIS.getOrDefault(text("unit", ""), 0));
-            case "array" -> new ListOf(at("items").shape(title), number("maxItems", MAX_ENTRIES), example());
-            case "object" -> keywords.containsKey("properties") ? group(title) : map(title, null);
+                        MILLIS_PER_UNIT.getOrDefault(text("unit", ""), 0));
+            case "array" -> new ListOf(child("items").toShape(title), number("maxItems", MAX_ENTRIES), example());
+            case "object" -> keywords.containsKey("properties") ? groupShape(title) : mapShape(title, null);
             default -> throw new IllegalStateException("the schema of " + title + " has a type that AION can't read");
         };
     }
 
     private Text textShape() {
-        return new Text(rule("|" + HAS_VARIABLE));
+        return new Text(textRule("|" + TEXT_WITH_VARIABLE));
     }
 
-    private MapOf map(String title, @Nullable Text orText) {
+    private MapOf mapShape(String title, @Nullable Text textAlternative) {
         return new MapOf(
-                at("propertyNames").rule(""), at("additionalProperties").shape(title), MAX_ENTRIES, example(), orText);
+                child("propertyNames").textRule(""), child("additionalProperties").toShape(title), MAX_ENTRIES, example(), textAlternative);
     }
 
-    private Group group(String title) {
+    private Group groupShape(String title) {
         List<Key> keys = new ArrayList<>();
-        at("properties")
+        child("properties")
                 .children()
-                .forEach((name, node) -> keys.add(node.key(
+                .forEach((name, node) -> keys.add(node.toKey(
                         name, "'" + name + "' of " + title, texts("required").contains(name))));
         // Reject unknown keys. A misspelled 'password' or 'columns' would otherwise be noticed only on the remote
         // system.
@@ -135,11 +135,11 @@ public record SettingsSchema(Map<?, ?> keywords) {
      *
      * @param alternative a further regex alternative to accept, starting with {@code |}, or an empty string
      */
-    public TextRule rule(String alternative) {
+    public TextRule textRule(String alternative) {
         String pattern = text("pattern", "");
         return TextRule.of(
                 pattern.isEmpty() ? "[^\\u0000]*" : pattern + alternative,
-                number("maxLength", TextRules.ANY.maxLength()),
+                number("maxLength", TextRules.ANY_TEXT.maxLength()),
                 text("title", "a text"),
                 example());
     }
@@ -154,16 +154,16 @@ public record SettingsSchema(Map<?, ?> keywords) {
     }
 
     /** Formats a value as one line of YAML. With {@code asCode}, a string is put in backticks for Markdown instead. */
-    private static String yaml(@Nullable Object value, boolean asCode) {
+    private static String toYaml(@Nullable Object value, boolean asCode) {
         return switch (value) {
             case Boolean bool -> bool ? "yes" : "no";
             case String text when asCode -> "`" + text + "`";
             case String text -> text.matches("[\\w/][\\w/.:@+#-]*") ? text : "\"" + text + "\"";
             case List<?> list ->
-                list.stream().map(item -> yaml(item, false)).collect(Collectors.joining(", ", "[", "]"));
+                list.stream().map(item -> toYaml(item, false)).collect(Collectors.joining(", ", "[", "]"));
             case Map<?, ?> map ->
                 map.entrySet().stream()
-                        .map(item -> item.getKey() + ": " + yaml(item.getValue(), false))
+                        .map(item -> item.getKey() + ": " + toYaml(item.getValue(), false))
                         .collect(Collectors.joining(", ", "{", "}"));
             case null, default -> String.valueOf(value);
         };

@@ -3,8 +3,8 @@ package io.aion.services.keys;
 import io.aion.services.ShowItem;
 import io.aion.services.ShowItem.FieldPath;
 import io.aion.services.TextRule;
-import io.aion.services.shape.Item.Fields;
-import io.aion.services.shape.Item.Leaf;
+import io.aion.services.shape.ParsedItem.Fields;
+import io.aion.services.shape.ParsedItem.Leaf;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Group;
@@ -14,7 +14,7 @@ import io.aion.services.shape.Shape.Scalar;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
 import io.aion.services.shape.TextRules;
-import io.aion.services.shape.Values;
+import io.aion.services.shape.FieldValues;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ public final class ShowKeys {
     private static final int MAX_REPEATED_ITEMS = 20;
     private static final int MAX_FIELDS = 5;
 
-    private static final Text FIELD = new Text(TextRule.of(
+    private static final Text SERVICE_FIELD = new Text(TextRule.of(
             "[^.\\u0000]+(\\.[^.\\u0000]+)+", 300, "a microservice, a dot and a field of its kanban", "press.speed"));
     private static final Text NUMBER =
             new Text(TextRule.of("-?[0-9]+(\\.[0-9]+)?", 30, "a number, with a point before its decimals", "180.5"));
@@ -44,7 +44,7 @@ public final class ShowKeys {
      * The name of a field that a widget sends. Excludes {@code aion-*} and {@code aionPage}, which AION itself adds to
      * a kanban.
      */
-    private static final TextRule SENT_FIELD =
+    private static final TextRule SENT_FIELD_NAME =
             TextRule.of("(?!aion-|aionPage$)[^\\u0000]+", 300, "the name of a field that is not AION's", "lamp");
 
     private static final Text FIELD_PATH = new Text(TextRule.of(
@@ -57,8 +57,8 @@ public final class ShowKeys {
     private static final Group REPEATED_ITEM = new Group(
             "a repeated item",
             List.of(
-                    Key.of("value", FIELD, "none", "shows the newest value of this field", "number"),
-                    Key.of("curve", FIELD, "none", "the same, beside its curve of up to 7 days", "chart", "trend"),
+                    Key.of("value", SERVICE_FIELD, "none", "shows the newest value of this field", "number"),
+                    Key.of("curve", SERVICE_FIELD, "none", "the same, beside its curve of up to 7 days", "chart", "trend"),
                     Key.of(
                             "alarms",
                             new ListOf(new Text(TextRules.SERVICE_NAME), MAX_ITEMS, "- too-high"),
@@ -69,14 +69,14 @@ public final class ShowKeys {
                             new Text(TextRules.SERVICE_NAME),
                             "none",
                             "lists all fields of this microservice, each with its trend"),
-                    Key.of("input", FIELD, "none", "sends what a person types as this field", "setpoint"),
+                    Key.of("input", SERVICE_FIELD, "none", "sends what a person types as this field", "setpoint"),
                     Key.of("text", new Bool(), "no", "the `input` sends a text, such as `001002`, and no number"),
                     Key.of("button", LABEL, "none", "a button with this text, which sends `send`"),
                     Key.of(
                             "send",
                             new MapOf(
                                     TextRules.SERVICE_NAME,
-                                    new MapOf(SENT_FIELD, new Scalar(false), MAX_ITEMS, "lamp: true"),
+                                    new MapOf(SENT_FIELD_NAME, new Scalar(false), MAX_ITEMS, "lamp: true"),
                                     1,
                                     "press: {lamp: true}"),
                             "none",
@@ -99,7 +99,7 @@ public final class ShowKeys {
                             "precision")),
             true);
 
-    private static final List<Key> UNREPEATED_KEYS = List.of(
+    private static final List<Key> TOP_LEVEL_ONLY_KEYS = List.of(
             Key.of(
                     "lookup",
                     new Text(TextRules.SERVICE_NAME),
@@ -109,7 +109,7 @@ public final class ShowKeys {
                     "search"),
             Key.of(
                     "fields",
-                    new MapOf(SENT_FIELD, LABEL, MAX_FIELDS, "serial: Serial number"),
+                    new MapOf(SENT_FIELD_NAME, LABEL, MAX_FIELDS, "serial: Serial number"),
                     "none",
                     "for a `lookup`: the fields that a person types, each with its label"),
             Key.of(
@@ -143,7 +143,7 @@ public final class ShowKeys {
 
     public static final Group ITEM = new Group(
             "a show item",
-            Stream.concat(REPEATED_ITEM.keys().stream(), UNREPEATED_KEYS.stream())
+            Stream.concat(REPEATED_ITEM.keys().stream(), TOP_LEVEL_ONLY_KEYS.stream())
                     .toList(),
             true);
 
@@ -154,85 +154,85 @@ public final class ShowKeys {
     /**
      * Builds an item, or returns empty if a required key is missing, which {@code ShowChecks} reports.
      *
-     * @param services the names of all microservices
+     * @param serviceNames the names of all microservices
      */
-    public static Optional<ShowItem> item(Fields entry, Collection<String> services) {
-        if (Values.has(entry, "tiles") || Values.has(entry, "rows")) {
-            String kind = Values.has(entry, "tiles") ? "tiles" : "rows";
-            return Values.text(entry, kind)
-                    .map(by -> new ShowItem.Repeat(
-                            kind, by, Values.text(entry, "label").orElse(""), items(entry, services)));
+    public static Optional<ShowItem> buildItem(Fields entry, Collection<String> serviceNames) {
+        if (FieldValues.has(entry, "tiles") || FieldValues.has(entry, "rows")) {
+            String kind = FieldValues.has(entry, "tiles") ? "tiles" : "rows";
+            return FieldValues.text(entry, kind)
+                    .map(groupingField -> new ShowItem.Repeat(
+                            kind, groupingField, FieldValues.text(entry, "label").orElse(""), buildItems(entry, serviceNames)));
         }
-        if (Values.has(entry, "tags")) {
-            return Values.text(entry, "tags").map(ShowItem.Tags::new);
+        if (FieldValues.has(entry, "tags")) {
+            return FieldValues.text(entry, "tags").map(ShowItem.Tags::new);
         }
-        if (Values.has(entry, "lookup")) {
-            return Values.text(entry, "lookup").map(service -> lookup(entry, service));
+        if (FieldValues.has(entry, "lookup")) {
+            return FieldValues.text(entry, "lookup").map(service -> buildLookup(entry, service));
         }
-        if (Values.has(entry, "picture")) {
-            return Values.text(entry, "picture")
+        if (FieldValues.has(entry, "picture")) {
+            return FieldValues.text(entry, "picture")
                     .map(service -> new ShowItem.Picture(
                             service,
-                            Values.text(entry, "label").orElse(service),
-                            Values.list(entry, "caption"),
-                            Values.text(entry, "button").flatMap(_ -> button(entry))));
+                            FieldValues.text(entry, "label").orElse(service),
+                            FieldValues.list(entry, "caption"),
+                            FieldValues.text(entry, "button").flatMap(_ -> buildButton(entry))));
         }
         if (entry.fields().containsKey("alarms")) {
-            return Optional.of(new ShowItem.Alarms(Values.list(entry, "alarms")));
+            return Optional.of(new ShowItem.Alarms(FieldValues.list(entry, "alarms")));
         }
         if (entry.fields().containsKey("button")) {
-            return button(entry).map(ShowItem.class::cast);
+            return buildButton(entry).map(ShowItem.class::cast);
         }
-        return Values.text(entry, "value")
-                .or(() -> Values.text(entry, "curve"))
-                .or(() -> Values.text(entry, "input"))
-                .map(text -> withField(entry, FieldPath.of(text, services)));
+        return FieldValues.text(entry, "value")
+                .or(() -> FieldValues.text(entry, "curve"))
+                .or(() -> FieldValues.text(entry, "input"))
+                .map(text -> buildFieldItem(entry, FieldPath.of(text, serviceNames)));
     }
 
     /** Builds the items in the {@code show} of a page, tile or row. */
-    static List<ShowItem> items(Fields owner, Collection<String> services) {
-        return Values.groups(owner, "show").stream()
-                .flatMap(entry -> item(entry, services).stream())
+    static List<ShowItem> buildItems(Fields owner, Collection<String> serviceNames) {
+        return FieldValues.groups(owner, "show").stream()
+                .flatMap(entry -> buildItem(entry, serviceNames).stream())
                 .toList();
     }
 
     /** Builds a {@code value}, {@code curve} or {@code input}, the items that refer to one field. */
-    private static ShowItem withField(Fields entry, FieldPath field) {
-        String label = Values.text(entry, "label").orElse(field.path());
-        String unit = Values.text(entry, "unit").orElse("");
-        if (Values.has(entry, "input")) {
-            return new ShowItem.Input(field, label, unit, Values.flag(entry, "text"));
+    private static ShowItem buildFieldItem(Fields entry, FieldPath field) {
+        String label = FieldValues.text(entry, "label").orElse(field.path());
+        String unit = FieldValues.text(entry, "unit").orElse("");
+        if (FieldValues.has(entry, "input")) {
+            return new ShowItem.Input(field, label, unit, FieldValues.flag(entry, "text"));
         }
-        int decimals = (int) Values.integer(entry, "decimals", -1);
+        int decimals = (int) FieldValues.integer(entry, "decimals", -1);
         return new ShowItem.Reading(
                 field,
-                Values.has(entry, "curve"),
+                FieldValues.has(entry, "curve"),
                 label,
                 unit,
-                Values.text(entry, "limit").map(BigDecimal::new),
+                FieldValues.text(entry, "limit").map(BigDecimal::new),
                 decimals < 0 ? OptionalInt.empty() : OptionalInt.of(decimals));
     }
 
-    private static ShowItem lookup(Fields entry, String service) {
+    private static ShowItem buildLookup(Fields entry, String service) {
         Map<String, String> labels = new LinkedHashMap<>();
-        for (Fields fields : Values.groups(entry, "fields")) {
+        for (Fields fields : FieldValues.groups(entry, "fields")) {
             fields.fields()
                     .keySet()
-                    .forEach(name -> labels.put(name, Values.text(fields, name).orElseThrow()));
+                    .forEach(name -> labels.put(name, FieldValues.text(fields, name).orElseThrow()));
         }
-        return new ShowItem.Lookup(service, Values.text(entry, "label").orElse(service), labels);
+        return new ShowItem.Lookup(service, FieldValues.text(entry, "label").orElse(service), labels);
     }
 
-    private static Optional<ShowItem.Button> button(Fields entry) {
-        return Values.groups(entry, "send").stream()
+    private static Optional<ShowItem.Button> buildButton(Fields entry) {
+        return FieldValues.groups(entry, "send").stream()
                 .flatMap(send -> send.fields().entrySet().stream())
                 .findFirst()
-                .map(to -> {
+                .map(receiver -> {
                     Map<String, Object> metadata = new LinkedHashMap<>();
-                    ((Fields) to.getValue().value())
+                    ((Fields) receiver.getValue().value())
                             .fields()
                             .forEach((name, field) -> metadata.put(name, ((Leaf) field.value()).value()));
-                    return new ShowItem.Button(Values.text(entry, "button").orElseThrow(), to.getKey(), metadata);
+                    return new ShowItem.Button(FieldValues.text(entry, "button").orElseThrow(), receiver.getKey(), metadata);
                 });
     }
 }

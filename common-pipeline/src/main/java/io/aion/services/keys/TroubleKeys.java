@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class TroubleKeys {
 
-    private static final TextRule URL = TextRule.of(
+    private static final TextRule HEARTBEAT_URL = TextRule.of(
             "(https?://\\S|\\$\\{secret:[A-Za-z0-9._-]+\\})\\S*", 2_048, "a URL or a secret", "${secret:heartbeat}");
 
     static final Group TROUBLE = new Group(
@@ -32,7 +32,7 @@ final class TroubleKeys {
                             "name"),
                     Key.of(
                             "heartbeat",
-                            new Text(URL),
+                            new Text(HEARTBEAT_URL),
                             "none",
                             "AION calls this URL every 2 minutes while the device is well",
                             "url",

@@ -4,8 +4,8 @@ import io.aion.services.Amounts;
 import io.aion.services.ShowItem;
 import io.aion.services.TextRule;
 import io.aion.services.UserPage;
-import io.aion.services.shape.Item.Field;
-import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.ParsedItem.Field;
+import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Group;
@@ -14,7 +14,7 @@ import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
 import io.aion.services.shape.TextRules;
-import io.aion.services.shape.Values;
+import io.aion.services.shape.FieldValues;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -39,9 +39,9 @@ public final class UserPageKeys {
             "a folder below that of services.yml, without '.' at the start of a name",
             "pages/desk");
 
-    private static final TextRule LISTEN =
+    private static final TextRule IP_ADDRESS =
             TextRule.of("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*", 45, "an IP address", "0.0.0.0");
-    private static final TextRule SECRET =
+    private static final TextRule SECRET_NAME =
             TextRule.of("[A-Za-z0-9_-][A-Za-z0-9._-]*", 100, "the name of a file in AION_HOME/secrets", "shop.pem");
     private static final ListOf SERVICES = new ListOf(new Text(TextRules.SERVICE_NAME), MAX_NAMES, "- reception");
     private static final ListOf TOPICS = new ListOf(new Text(TextRules.OTHER_NAME), MAX_NAMES, "- visitors");
@@ -62,7 +62,7 @@ public final class UserPageKeys {
                             "port", new WholeNumber(1, 65_535, "ports are 16 bits"), "the port that AION serves it on"),
                     Key.of(
                             "listen",
-                            new Text(LISTEN),
+                            new Text(IP_ADDRESS),
                             "127.0.0.1",
                             "the address that AION serves it on; `0.0.0.0` lets other machines in",
                             "address",
@@ -75,7 +75,7 @@ public final class UserPageKeys {
                             "on Kubernetes, lets other machines in at this port of each node, whatever `listen` says"),
                     Key.of(
                             "certificate",
-                            new Text(SECRET),
+                            new Text(SECRET_NAME),
                             "none",
                             "a secret with the private key and the certificates in PEM; the page then speaks HTTPS",
                             "tls",
@@ -113,25 +113,25 @@ public final class UserPageKeys {
 
     private UserPageKeys() {}
 
-    static UserPage page(Field field, String name, Collection<String> services) {
+    static UserPage buildPage(Field field, String name, Collection<String> serviceNames) {
         Fields fields = (Fields) field.value();
-        List<ShowItem> show = ShowKeys.items(fields, services);
+        List<ShowItem> showItems = ShowKeys.buildItems(fields, serviceNames);
         return new UserPage(
                 name,
-                Values.text(fields, "folder").orElse(show.isEmpty() ? name : ""),
-                (int) Values.integer(fields, "port", 0),
-                Values.text(fields, "listen").orElse("127.0.0.1"),
-                (int) Values.integer(fields, "nodePort", 0),
-                Values.text(fields, "certificate").orElse(""),
+                FieldValues.text(fields, "folder").orElse(showItems.isEmpty() ? name : ""),
+                (int) FieldValues.integer(fields, "port", 0),
+                FieldValues.text(fields, "listen").orElse("127.0.0.1"),
+                (int) FieldValues.integer(fields, "nodePort", 0),
+                FieldValues.text(fields, "certificate").orElse(""),
                 UserPage.Access.valueOf(
-                        Values.text(fields, "access").orElse("screen").toUpperCase(Locale.ROOT)),
-                Values.list(fields, "sends"),
-                Values.list(fields, "follows"),
-                Values.list(fields, "reads"),
-                Values.list(fields, "writes"),
-                (int) Values.integer(fields, "maxRate", 20),
-                Amounts.bytes(Values.text(fields, "maxSize").orElse("10M")),
-                Values.text(fields, "title").orElse(name),
-                show);
+                        FieldValues.text(fields, "access").orElse("screen").toUpperCase(Locale.ROOT)),
+                FieldValues.list(fields, "sends"),
+                FieldValues.list(fields, "follows"),
+                FieldValues.list(fields, "reads"),
+                FieldValues.list(fields, "writes"),
+                (int) FieldValues.integer(fields, "maxRate", 20),
+                Amounts.toBytes(FieldValues.text(fields, "maxSize").orElse("10M")),
+                FieldValues.text(fields, "title").orElse(name),
+                showItems);
     }
 }

@@ -6,10 +6,10 @@ import io.aion.services.FilePosition;
 import io.aion.services.ParsedServices;
 import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
-import io.aion.services.check.CycleCheck;
+import io.aion.services.check.LoopCheck;
 import io.aion.services.check.EdgeChecks;
 import io.aion.services.check.EnvChecks;
-import io.aion.services.check.ForeignFile;
+import io.aion.services.check.ForeignFileDetector;
 import io.aion.services.check.NameChecks;
 import io.aion.services.check.OptionChecks;
 import io.aion.services.check.PartialReadingChecks;
@@ -26,7 +26,7 @@ import io.aion.services.check.UserPageChecks;
 import io.aion.services.keys.ModelBuilder;
 import io.aion.services.keys.ServicesKeys;
 import io.aion.services.shape.IndentationCheck;
-import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ShapeReader;
 import io.aion.services.yaml.InvalidYamlException;
 import io.aion.services.yaml.TextEncoding;
@@ -45,7 +45,7 @@ public final class ServicesParser {
     public static final List<ServicesCheck> CHECKS = List.of(
             new NameChecks(),
             new EdgeChecks(),
-            new CycleCheck(),
+            new LoopCheck(),
             new OptionChecks(),
             new PortChecks(),
             new UserPageChecks(),
@@ -81,15 +81,15 @@ public final class ServicesParser {
                 // The argument 'true' keeps some newer errors as warnings, because this file was accepted before.
                 new Faults(fileName, true),
                 faults -> YamlReader.read(content)
-                        .map(document -> fields(document, faults).map(fields -> validate(fields, faults)))
+                        .map(document -> readFields(document, faults).map(fields -> validate(fields, faults)))
                         .orElse(Optional.of(ServicesFile.empty())));
     }
 
     private static ParsedServices parseWith(
-            byte[] content, Faults faults, Function<Faults, Optional<ServicesFile>> read) {
+            byte[] content, Faults faults, Function<Faults, Optional<ServicesFile>> reader) {
         Optional<ServicesFile> file = Optional.empty();
         try {
-            file = read.apply(faults);
+            file = reader.apply(faults);
             // A master (a managing device) generates the file for each of its workers. Trailing comments in such a file
             // pin the version of each program folder. They are ignored in any other file, because the master runs its
             // own folders as they are.
@@ -97,35 +97,35 @@ public final class ServicesParser {
                 file = file.map(part -> part.withPrograms(ProgramPins.read(content)));
             }
         } catch (InvalidYamlException e) {
-            faults.error(e.at(), String.valueOf(e.getMessage()), e.hint());
+            faults.error(e.position(), String.valueOf(e.getMessage()), e.hint());
         } catch (StackOverflowError e) {
             // The depth limits should prevent this, but no file may crash the service broker.
             faults.error(FilePosition.START, "the file is nested too deeply to be read");
         }
-        return new ParsedServices(faults.errors() == 0 ? file : Optional.empty(), faults.inOrder());
+        return new ParsedServices(faults.errorCount() == 0 ? file : Optional.empty(), faults.sorted());
     }
 
     private static Optional<ServicesFile> readNew(byte[] content, Faults faults) {
-        YamlDocument document = ForeignFile.document(content);
-        boolean misplaced = IndentationCheck.report(document, ServicesKeys.FILE, faults);
-        Optional<Fields> fields = fields(document, faults);
-        if (fields.isPresent() && faults.errors() == 0) {
-            ForeignFile.requireMicroservices(fields.get(), faults);
+        YamlDocument document = ForeignFileDetector.parseDocument(content);
+        boolean hasMisplacedEntries = IndentationCheck.report(document, ServicesKeys.FILE, faults);
+        Optional<Fields> fields = readFields(document, faults);
+        if (fields.isPresent() && faults.errorCount() == 0) {
+            ForeignFileDetector.requireMicroservices(fields.get(), faults);
         }
         // After an indentation error, skip the checks, which would report the misplaced entries as missing.
-        return misplaced ? Optional.empty() : fields.map(read -> validate(read, faults));
+        return hasMisplacedEntries ? Optional.empty() : fields.map(parsed -> validate(parsed, faults));
     }
 
     /** Parses the values of a document and validates each by itself, without the checks that span several values. */
-    public static Optional<Fields> fields(YamlDocument document, Faults faults) {
+    public static Optional<Fields> readFields(YamlDocument document, Faults faults) {
         return new ShapeReader(document, faults)
                 .read(document.root(), ServicesKeys.FILE, "the file")
                 .map(Fields.class::cast);
     }
 
     private static ServicesFile validate(Fields fields, Faults faults) {
-        ServicesDraft draft = new ServicesDraft(ModelBuilder.file(fields), fields);
-        if (draft.file().microservices().isEmpty() && faults.errors() == 0) {
+        ServicesDraft draft = new ServicesDraft(ModelBuilder.build(fields), fields);
+        if (draft.file().microservices().isEmpty() && faults.errorCount() == 0) {
             faults.warning(fields.at(), "the file has no microservice, so none runs", "");
         }
         CHECKS.forEach(check -> check.check(draft, faults));

@@ -1,13 +1,13 @@
 package io.aion.services.shape;
 
-import static io.aion.services.shape.ShapeMatch.key;
+import static io.aion.services.shape.ShapeMatcher.keyOf;
 
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlDocument;
 import io.aion.services.yaml.YamlNodes;
 import java.util.ArrayList;
@@ -31,136 +31,136 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 public final class IndentationCheck {
 
-    public static final String PREFIX = "wrong indentation: ";
+    public static final String MESSAGE_PREFIX = "wrong indentation: ";
 
     private final YamlDocument document;
     private final Faults faults;
-    private final ShapeMatch match;
+    private final ShapeMatcher matcher;
 
     /**
      * A mapping or list of the file.
      *
-     * @param called the name of this mapping or list in messages
-     * @param last false if a sibling follows it, or follows the list that contains it
+     * @param label the name of this mapping or list in messages
+     * @param isLast false if a sibling follows it, or follows the list that contains it
      */
-    private record Level(Shape shape, String called, Node node, boolean last) {
+    private record Level(Shape shape, String label, Node node, boolean isLast) {
 
-        boolean has(String key) {
-            return YamlNodes.tuples(node).stream().anyMatch(entry -> key(entry).equals(key));
+        boolean hasKey(String key) {
+            return YamlNodes.tuples(node).stream().anyMatch(entry -> keyOf(entry).equals(key));
         }
     }
 
     private IndentationCheck(YamlDocument document, Faults faults) {
         this.document = document;
         this.faults = faults;
-        this.match = new ShapeMatch(document);
+        this.matcher = new ShapeMatcher(document);
     }
 
     /** Reports the misplaced entries and returns whether there were any. */
-    public static boolean report(YamlDocument document, Group keys, Faults faults) {
-        int before = faults.errors();
-        new IndentationCheck(document, faults).walk(new Level(keys, "the top level", document.root(), true), List.of());
-        return faults.errors() > before;
+    public static boolean report(YamlDocument document, Group schema, Faults faults) {
+        int errorsBefore = faults.errorCount();
+        new IndentationCheck(document, faults).walk(new Level(schema, "the top level", document.root(), true), List.of());
+        return faults.errorCount() > errorsBefore;
     }
 
     /**
      * Checks a node recursively.
      *
-     * @param outer the enclosing mappings, innermost first
+     * @param ancestors the enclosing mappings, innermost first
      */
-    private void walk(Level here, List<Level> outer) {
-        if (here.node() instanceof SequenceNode list && here.shape() instanceof ListOf items) {
+    private void walk(Level current, List<Level> ancestors) {
+        if (current.node() instanceof SequenceNode list && current.shape() instanceof ListOf listShape) {
             for (Node item : list.getValue()) {
-                checkSwallowedItem(item);
-                boolean last = here.last() && item.equals(list.getValue().getLast());
-                walk(new Level(items.item(), "an entry of " + here.called(), item, last), outer);
+                checkOverIndentedItem(item);
+                boolean isLast = current.isLast() && item.equals(list.getValue().getLast());
+                walk(new Level(listShape.itemShape(), "an entry of " + current.label(), item, isLast), ancestors);
             }
-        } else if (here.node() instanceof MappingNode mapping && mapping.getFlowStyle() != FlowStyle.FLOW) {
-            walk(mapping.getValue(), here, outer);
+        } else if (current.node() instanceof MappingNode mapping && mapping.getFlowStyle() != FlowStyle.FLOW) {
+            walk(mapping.getValue(), current, ancestors);
         }
     }
 
     /** Checks the entries of one mapping, and removes the misplaced ones from the list. */
-    private void walk(List<NodeTuple> entries, Level here, List<Level> outer) {
+    private void walk(List<NodeTuple> entries, Level current, List<Level> ancestors) {
         // The mappings that are still open at the end of the previous entry. An under-indented entry may belong to one
         // of them.
-        List<Level> inner = List.of();
+        List<Level> openMappings = List.of();
         for (int i = 0; i < entries.size(); i++) {
             NodeTuple entry = entries.get(i);
-            List<NodeTuple> rest = entries.subList(i + 1, entries.size());
-            if (!match.isInPlace(entry, here.shape())) {
-                if (checkUnderIndented(entry, here, inner)) {
+            List<NodeTuple> laterEntries = entries.subList(i + 1, entries.size());
+            if (!matcher.isInPlace(entry, current.shape())) {
+                if (checkUnderIndented(entry, current, openMappings)) {
                     entries.remove(i--);
                     continue;
                 }
-                if (checkOverIndented(entry, here, outer, i == 0, rest)) {
-                    if (NodeFacts.isNull(entry.getValueNode())) {
+                if (checkOverIndented(entry, current, ancestors, i == 0, laterEntries)) {
+                    if (NodeInfo.isNull(entry.getValueNode())) {
                         // Only the key's line is misplaced. The following entries are its value.
-                        rest.clear();
+                        laterEntries.clear();
                     }
                     entries.remove(i--);
                     continue;
                 }
             }
-            Optional<Shape> shape = ShapeMatch.shapeOf(key(entry), here.shape());
+            Optional<Shape> shape = ShapeMatcher.shapeOf(keyOf(entry), current.shape());
             if (shape.isPresent()) {
-                Level value = new Level(shape.get(), quoted(entry), entry.getValueNode(), rest.isEmpty());
-                boolean hadEntries = !YamlNodes.tuples(value.node()).isEmpty();
-                walk(value, Stream.concat(Stream.of(here), outer.stream()).toList());
+                Level child = new Level(shape.get(), quotedKey(entry), entry.getValueNode(), laterEntries.isEmpty());
+                boolean hadEntries = !YamlNodes.tuples(child.node()).isEmpty();
+                walk(child, Stream.concat(Stream.of(current), ancestors.stream()).toList());
                 // If all nested entries were removed as misplaced, treat the key as having no value.
-                if (hadEntries && YamlNodes.tuples(value.node()).isEmpty()) {
-                    entries.set(i, ShapeMatch.withoutValue(entry));
+                if (hadEntries && YamlNodes.tuples(child.node()).isEmpty()) {
+                    entries.set(i, ShapeMatcher.withoutValue(entry));
                 }
-                inner = openAtEnd(value);
+                openMappings = mappingsOpenAtEnd(child);
             }
         }
     }
 
     /** Returns the mappings that the next line could continue, outermost first. */
-    private static List<Level> openAtEnd(Level level) {
-        List<Level> open = new ArrayList<>();
-        if (level.shape() instanceof ListOf items) {
+    private static List<Level> mappingsOpenAtEnd(Level level) {
+        List<Level> mappings = new ArrayList<>();
+        if (level.shape() instanceof ListOf listShape) {
             if (level.node() instanceof SequenceNode list && !list.getValue().isEmpty()) {
-                open.addAll(openAtEnd(new Level(
-                        items.item(),
-                        "an entry of " + level.called(),
+                mappings.addAll(mappingsOpenAtEnd(new Level(
+                        listShape.itemShape(),
+                        "an entry of " + level.label(),
                         list.getValue().getLast(),
                         true)));
             }
         } else if (level.shape() instanceof Group || level.shape() instanceof MapOf) {
-            open.add(level);
+            mappings.add(level);
             List<NodeTuple> entries = YamlNodes.tuples(level.node());
             if (!entries.isEmpty()) {
                 NodeTuple last = entries.getLast();
-                ShapeMatch.shapeOf(key(last), level.shape())
+                ShapeMatcher.shapeOf(keyOf(last), level.shape())
                         .ifPresent(shape ->
-                                open.addAll(openAtEnd(new Level(shape, quoted(last), last.getValueNode(), true))));
+                                mappings.addAll(mappingsOpenAtEnd(new Level(shape, quotedKey(last), last.getValueNode(), true))));
             }
         }
-        return open;
+        return mappings;
     }
 
     /** Reports an entry that belongs in a mapping that ends just before it. Returns whether it reported an error. */
-    private boolean checkUnderIndented(NodeTuple entry, Level here, List<Level> inner) {
+    private boolean checkUnderIndented(NodeTuple entry, Level current, List<Level> openMappings) {
         // A key without a value fits almost anywhere, so try only the nearest mapping for it.
-        for (Level owner : ShapeMatch.isEmpty(entry.getValueNode()) ? nearest(inner) : inner) {
-            boolean fits = match.belongs(entry, owner.shape()) || match.hasTakenSiblings(entry, owner.shape());
+        for (Level owner : ShapeMatcher.isEmpty(entry.getValueNode()) ? nearest(openMappings) : openMappings) {
+            boolean fits = matcher.belongsIn(entry, owner.shape()) || matcher.hasAbsorbedSiblings(entry, owner.shape());
             // Don't suggest a move that would duplicate a key with a plain value.
-            if (fits && !(isSingleValue(entry) && owner.has(key(entry)))) {
+            if (fits && !(hasScalarValue(entry) && owner.hasKey(keyOf(entry)))) {
                 // A map with user-defined names, such as 'set', accepts any key, so a fit proves little. Report an
                 // unknown key, and mention the indentation only as a possible cause.
-                if (here.shape() instanceof Group group
+                if (current.shape() instanceof Group group
                         && group.strict()
                         && owner.shape() instanceof MapOf
-                        && isSingleValue(entry)) {
-                    String known = group.keys().stream().map(Key::name).collect(Collectors.joining(", "));
+                        && hasScalarValue(entry)) {
+                    String knownKeys = group.keys().stream().map(Key::name).collect(Collectors.joining(", "));
                     faults.error(
-                            at(entry),
-                            "unknown key " + quoted(entry) + " in " + here.called(),
-                            "its keys are " + known + ". If it belongs in " + owner.called()
+                            keyPosition(entry),
+                            "unknown key " + quotedKey(entry) + " in " + current.label(),
+                            "its keys are " + knownKeys + ". If it belongs in " + owner.label()
                                     + ", it needs more indentation");
                 } else {
-                    faults.error(at(entry), misplaced(entry, here, owner), "indent it further");
+                    faults.error(keyPosition(entry), misplacedMessage(entry, current, owner), "indent it further");
                 }
                 return true;
             }
@@ -172,22 +172,22 @@ public final class IndentationCheck {
      * Reports an entry that belongs in an enclosing mapping. Returns true if it reported an error, and false for a
      * warning or nothing.
      *
-     * @param first whether the entry is the first of its mapping
-     * @param rest the entries that follow in the same mapping
+     * @param isFirst whether the entry is the first of its mapping
+     * @param laterEntries the entries that follow in the same mapping
      */
     private boolean checkOverIndented(
-            NodeTuple entry, Level here, List<Level> outer, boolean first, List<NodeTuple> rest) {
+            NodeTuple entry, Level current, List<Level> ancestors, boolean isFirst, List<NodeTuple> laterEntries) {
         // If a valid sibling follows, outdenting this line can't be the fix. The key is then just unknown, as is common
         // in files for aion-core, AION's predecessor.
-        boolean single = isSingleValue(entry);
-        if (single && rest.stream().anyMatch(next -> match.isInPlace(next, here.shape()))) {
+        boolean isScalar = hasScalarValue(entry);
+        if (isScalar && laterEntries.stream().anyMatch(next -> matcher.isInPlace(next, current.shape()))) {
             return false;
         }
-        boolean near = single || ShapeMatch.isEmpty(entry.getValueNode());
-        for (Level owner : near ? reachable(here, outer) : outer) {
-            boolean fits = match.belongs(entry, owner.shape()) || ShapeMatch.hasLostItems(entry, owner.shape());
-            if (fits && !(single && owner.has(key(entry)))) {
-                return reportOverIndented(entry, here, owner, first);
+        boolean hasNoChildren = isScalar || ShapeMatcher.isEmpty(entry.getValueNode());
+        for (Level owner : hasNoChildren ? candidateOwners(current, ancestors) : ancestors) {
+            boolean fits = matcher.belongsIn(entry, owner.shape()) || ShapeMatcher.isOverIndentedListKey(entry, owner.shape());
+            if (fits && !(isScalar && owner.hasKey(keyOf(entry)))) {
+                return reportOverIndented(entry, current, owner, isFirst);
             }
         }
         return false;
@@ -198,10 +198,10 @@ public final class IndentationCheck {
      * mapping. For the last item of a map of lists, such as {@code nextService}, it includes the mapping around that
      * map.
      */
-    private static List<Level> reachable(Level here, List<Level> outer) {
-        boolean item =
-                outer.size() > 1 && outer.getFirst().shape() instanceof MapOf map && map.value() instanceof ListOf;
-        return item && here.last() ? outer.subList(0, 2) : nearest(outer);
+    private static List<Level> candidateOwners(Level current, List<Level> ancestors) {
+        boolean isInMapOfLists =
+                ancestors.size() > 1 && ancestors.getFirst().shape() instanceof MapOf map && map.valueShape() instanceof ListOf;
+        return isInMapOfLists && current.isLast() ? ancestors.subList(0, 2) : nearest(ancestors);
     }
 
     private static List<Level> nearest(List<Level> levels) {
@@ -215,58 +215,58 @@ public final class IndentationCheck {
      * key is an error only if it clearly stands out: the map's example name is upper case, and so are all preceding
      * names, of which there is at least one.
      */
-    private boolean reportOverIndented(NodeTuple entry, Level here, Level owner, boolean first) {
-        if (!(here.shape() instanceof MapOf map && ShapeMatch.hasSingleValues(map) && isSingleValue(entry))) {
-            faults.error(at(entry), misplaced(entry, here, owner), "indent it less");
+    private boolean reportOverIndented(NodeTuple entry, Level current, Level owner, boolean isFirst) {
+        if (!(current.shape() instanceof MapOf map && ShapeMatcher.hasTextValues(map) && hasScalarValue(entry))) {
+            faults.error(keyPosition(entry), misplacedMessage(entry, current, owner), "indent it less");
             return true;
         }
-        String hint = "indent it less; if it belongs in " + here.called() + ", put quotes around the key";
-        boolean capitals = ShapeMatch.isUpperCase(map.names().example());
-        if (capitals
-                && !first
-                && YamlNodes.tuples(here.node()).stream()
+        String hint = "indent it less; if it belongs in " + current.label() + ", put quotes around the key";
+        boolean expectsUpperCase = ShapeMatcher.isUpperCase(map.nameRule().example());
+        if (expectsUpperCase
+                && !isFirst
+                && YamlNodes.tuples(current.node()).stream()
                         .takeWhile(other -> !other.equals(entry))
-                        .allMatch(other -> ShapeMatch.isUpperCase(key(other)))) {
-            faults.error(at(entry), misplaced(entry, here, owner), hint);
+                        .allMatch(other -> ShapeMatcher.isUpperCase(keyOf(other)))) {
+            faults.error(keyPosition(entry), misplacedMessage(entry, current, owner), hint);
             return true;
         }
         // Warn, except for the first entry of a map that allows lower-case names.
-        if (capitals || !first) {
+        if (expectsUpperCase || !isFirst) {
             faults.warning(
-                    at(entry), "check the indentation: " + quoted(entry) + " may belong in " + owner.called(), hint);
+                    keyPosition(entry), "check the indentation: " + quotedKey(entry) + " may belong in " + owner.label(), hint);
         }
         return false;
     }
 
     /** Detects an over-indented list item, which YAML reads as a continuation of the previous item. */
-    private void checkSwallowedItem(Node item) {
+    private void checkOverIndentedItem(Node item) {
         if (item instanceof ScalarNode text && text.getScalarStyle() == ScalarStyle.PLAIN) {
-            int end = Math.min(item.getEndMark().getLine(), document.lines().length - 1);
-            for (int line = item.getStartMark().getLine() + 1; line <= end; line++) {
-                String source = document.lines()[line];
-                if (source.stripLeading().startsWith("- ")) {
+            int lastLine = Math.min(item.getEndMark().getLine(), document.lines().length - 1);
+            for (int line = item.getStartMark().getLine() + 1; line <= lastLine; line++) {
+                String lineText = document.lines()[line];
+                if (lineText.stripLeading().startsWith("- ")) {
                     faults.error(
-                            new FilePosition(line + 1, source.indexOf('-') + 1),
-                            PREFIX + "this entry of a list has become part of the one before",
+                            new FilePosition(line + 1, lineText.indexOf('-') + 1),
+                            MESSAGE_PREFIX + "this entry of a list has become part of the one before",
                             "indent it less, or put quotes around the whole text");
                 }
             }
         }
     }
 
-    private static String misplaced(NodeTuple entry, Level here, Level owner) {
-        return PREFIX + quoted(entry) + " belongs in " + owner.called() + ", but is in " + here.called();
+    private static String misplacedMessage(NodeTuple entry, Level current, Level owner) {
+        return MESSAGE_PREFIX + quotedKey(entry) + " belongs in " + owner.label() + ", but is in " + current.label();
     }
 
-    private static String quoted(NodeTuple entry) {
-        return "'" + ShapeReader.truncate(key(entry)) + "'";
+    private static String quotedKey(NodeTuple entry) {
+        return "'" + ShapeReader.truncate(keyOf(entry)) + "'";
     }
 
-    private static boolean isSingleValue(NodeTuple entry) {
-        return entry.getValueNode() instanceof ScalarNode && !NodeFacts.isNull(entry.getValueNode());
+    private static boolean hasScalarValue(NodeTuple entry) {
+        return entry.getValueNode() instanceof ScalarNode && !NodeInfo.isNull(entry.getValueNode());
     }
 
-    private static FilePosition at(NodeTuple entry) {
-        return NodeFacts.at(entry.getKeyNode());
+    private static FilePosition keyPosition(NodeTuple entry) {
+        return NodeInfo.positionOf(entry.getKeyNode());
     }
 }

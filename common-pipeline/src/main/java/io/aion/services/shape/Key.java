@@ -8,25 +8,25 @@ import java.util.List;
  * @param name its exact name
  * @param shape the type of its value
  * @param defaultText a description of its default
- * @param meaning a one-sentence description
+ * @param description a one-sentence description
  * @param required whether it must be present
- * @param alsoCalled other names that users may try, such as those of other tools. AION does not accept them, but
+ * @param synonyms other names that users may try, such as those of other tools. AION does not accept them, but
  *     suggests this key instead
  */
 public record Key(
-        String name, Shape shape, String defaultText, String meaning, boolean required, List<String> alsoCalled) {
+        String name, Shape shape, String defaultText, String description, boolean required, List<String> synonyms) {
 
     public Key {
-        alsoCalled = List.copyOf(alsoCalled);
+        synonyms = List.copyOf(synonyms);
     }
 
     /** Defines an optional key. */
-    public static Key of(String name, Shape shape, String defaultText, String meaning, String... alsoCalled) {
-        return new Key(name, shape, defaultText, meaning, false, List.of(alsoCalled));
+    public static Key of(String name, Shape shape, String defaultText, String description, String... synonyms) {
+        return new Key(name, shape, defaultText, description, false, List.of(synonyms));
     }
 
     /** Defines a required key. */
-    public static Key required(String name, Shape shape, String meaning, String... alsoCalled) {
-        return new Key(name, shape, "required", meaning, true, List.of(alsoCalled));
+    public static Key required(String name, Shape shape, String description, String... synonyms) {
+        return new Key(name, shape, "required", description, true, List.of(synonyms));
     }
 }

@@ -17,8 +17,8 @@ public interface KeyHints {
         return Optional.empty();
     }
 
-    /** Returns a hint if the key belongs elsewhere in the file. {@code mapping} says whether its value is a mapping. */
-    default Optional<String> placementHint(String key, boolean mapping, Group group) {
+    /** Returns a hint if the key belongs elsewhere in the file. {@code isMapping} says whether its value is a mapping. */
+    default Optional<String> placementHint(String key, boolean isMapping, Group group) {
         return Optional.empty();
     }
 }

@@ -6,11 +6,11 @@ import io.aion.services.FilePosition;
 import io.aion.services.Secrets;
 import io.aion.services.Spelling;
 import io.aion.services.TimeSpans;
-import io.aion.services.shape.Item.Leaf;
+import io.aion.services.shape.ParsedItem.Leaf;
 import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.Scalars;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -33,115 +33,115 @@ public final class ScalarReader {
         this.faults = faults;
     }
 
-    Optional<Item> bool(ScalarNode node, String label) {
-        Optional<Boolean> value = Scalars.bool(node.getValue());
+    Optional<ParsedItem> readBoolean(ScalarNode node, String label) {
+        Optional<Boolean> value = Scalars.parseBoolean(node.getValue());
         if (value.isEmpty()) {
             String suggestion = Spelling.hint(node.getValue(), List.of("yes", "no", "true", "false"), "");
             faults.error(
-                    NodeFacts.at(node),
+                    NodeInfo.positionOf(node),
                     message(label, node, "is not yes or no"),
                     ShapeReader.hint(node.getValue(), suggestion));
             return Optional.empty();
         }
         warnIfQuoted(node, label);
-        return Optional.of(new Leaf(value.get(), NodeFacts.at(node)));
+        return Optional.of(new Leaf(value.get(), NodeInfo.positionOf(node)));
     }
 
-    Optional<Item> integer(ScalarNode node, WholeNumber shape, String label) {
-        FilePosition at = NodeFacts.at(node);
-        OptionalLong value = Scalars.integer(node.getValue());
+    Optional<ParsedItem> readInteger(ScalarNode node, WholeNumber shape, String label) {
+        FilePosition position = NodeInfo.positionOf(node);
+        OptionalLong value = Scalars.parseInteger(node.getValue());
         if (value.isEmpty() && !Scalars.isNumber(node.getValue())) {
             if (shape.unitMillis() > 0) {
-                return duration(node, shape, label);
+                return readDuration(node, shape, label);
             }
             String hint = "from " + shape.min() + " to " + shape.max();
-            faults.error(at, message(label, node, "is not a whole number"), ShapeReader.hint(node.getValue(), hint));
+            faults.error(position, message(label, node, "is not a whole number"), ShapeReader.hint(node.getValue(), hint));
             return Optional.empty();
         }
         if (value.isEmpty() || value.getAsLong() < shape.min() || value.getAsLong() > shape.max()) {
-            faults.error(at, message(label, node, "is not " + shape.describe()), shape.why());
+            faults.error(position, message(label, node, "is not " + shape.describe()), shape.rangeReason());
             return Optional.empty();
         }
         if (Scalars.isOctal(node.getValue())) {
             faults.warning(
-                    at,
+                    position,
                     message(label, node, "is octal and means " + value.getAsLong()),
                     "write it without the leading 0");
         }
         warnIfQuoted(node, label);
-        return Optional.of(new Leaf(value.getAsLong(), at));
+        return Optional.of(new Leaf(value.getAsLong(), position));
     }
 
     /**
      * Parses a value such as {@code 5s}, and converts it to the key's unit. An unparsable text is reported as out of
      * range.
      */
-    private Optional<Item> duration(ScalarNode node, WholeNumber shape, String label) {
-        FilePosition at = NodeFacts.at(node);
-        long unit = shape.unitMillis();
-        long millis = Scalars.milliseconds(node.getValue()).orElse(-1);
-        if (millis < shape.min() * unit || millis > shape.max() * unit) {
-            String range = "from " + withUnit(shape.min() * unit) + " to " + withUnit(shape.max() * unit);
+    private Optional<ParsedItem> readDuration(ScalarNode node, WholeNumber shape, String label) {
+        FilePosition position = NodeInfo.positionOf(node);
+        long unitMillis = shape.unitMillis();
+        long millis = Scalars.parseMillis(node.getValue()).orElse(-1);
+        if (millis < shape.min() * unitMillis || millis > shape.max() * unitMillis) {
+            String range = "from " + formatDuration(shape.min() * unitMillis) + " to " + formatDuration(shape.max() * unitMillis);
             faults.error(
-                    at,
+                    position,
                     message(label, node, "is not a length of time " + range),
                     ShapeReader.hint(node.getValue(), "the units are ms, s, m, h and d"));
             return Optional.empty();
         }
-        if (millis % unit != 0) {
-            faults.error(at, message(label, node, "is not a multiple of " + withUnit(unit)), "round it");
+        if (millis % unitMillis != 0) {
+            faults.error(position, message(label, node, "is not a multiple of " + formatDuration(unitMillis)), "round it");
             return Optional.empty();
         }
-        return Optional.of(new Leaf(millis / unit, at));
+        return Optional.of(new Leaf(millis / unitMillis, position));
     }
 
-    private static String withUnit(long millis) {
-        return millis % 1_000 == 0 ? TimeSpans.write(Duration.ofMillis(millis)) : millis + "ms";
+    private static String formatDuration(long millis) {
+        return millis % 1_000 == 0 ? TimeSpans.format(Duration.ofMillis(millis)) : millis + "ms";
     }
 
-    Optional<Item> text(ScalarNode node, Text text, String label) {
+    Optional<ParsedItem> readText(ScalarNode node, Text text, String label) {
         if (node.getTag().equals(Tag.NULL)) {
-            return Optional.of(new Leaf("", NodeFacts.at(node)));
+            return Optional.of(new Leaf("", NodeInfo.positionOf(node)));
         }
         String problem = text.rule().problem(node.getValue());
         if (!problem.isEmpty()) {
             String example = text.rule().example();
             faults.error(
-                    NodeFacts.at(node),
+                    NodeInfo.positionOf(node),
                     message(label, node, problem),
                     ShapeReader.hint(node.getValue(), example.isEmpty() ? "" : "as in: " + example));
             return Optional.empty();
         }
-        return Optional.of(new Leaf(node.getValue(), NodeFacts.at(node)));
+        return Optional.of(new Leaf(node.getValue(), NodeInfo.positionOf(node)));
     }
 
     /** Parses a scalar of any type. A value that is not a JSON number, such as {@code 007}, stays a string. */
-    Optional<Item> any(ScalarNode node, Shape.Scalar shape, String label) {
+    Optional<ParsedItem> readAny(ScalarNode node, Shape.Scalar shape, String label) {
         String text = node.getValue();
-        FilePosition at = NodeFacts.at(node);
+        FilePosition position = NodeInfo.positionOf(node);
         if (node.getTag().equals(Tag.NULL)) {
             if (shape.nullable()) {
-                return Optional.of(new Leaf(NullSetting.NULL, at));
+                return Optional.of(new Leaf(NullSetting.NULL, position));
             }
-            faults.error(at, "'" + label + "' has no value", "write a text, a number, true or false");
+            faults.error(position, "'" + label + "' has no value", "write a text, a number, true or false");
             return Optional.empty();
         }
         if (node.getScalarStyle() == ScalarStyle.PLAIN && text.matches("-?(0|[1-9][0-9]{0,39})(\\.[0-9]{1,40})?")) {
-            return Optional.of(new Leaf(new BigDecimal(text), at));
+            return Optional.of(new Leaf(new BigDecimal(text), position));
         }
-        return node.getTag().equals(Tag.BOOL) ? bool(node, label) : Optional.of(new Leaf(text, at));
+        return node.getTag().equals(Tag.BOOL) ? readBoolean(node, label) : Optional.of(new Leaf(text, position));
     }
 
-    Optional<Item> choice(ScalarNode node, Choice choice, String label) {
+    Optional<ParsedItem> readChoice(ScalarNode node, Choice choice, String label) {
         if (!choice.words().contains(node.getValue())) {
             String hint = Spelling.hint(node.getValue(), choice.words(), "");
             faults.error(
-                    NodeFacts.at(node),
+                    NodeInfo.positionOf(node),
                     message(label, node, "is not " + choice.describe()),
                     ShapeReader.hint(node.getValue(), hint));
             return Optional.empty();
         }
-        return Optional.of(new Leaf(node.getValue(), NodeFacts.at(node)));
+        return Optional.of(new Leaf(node.getValue(), NodeInfo.positionOf(node)));
     }
 
     public static String didYouMean(String word) {
@@ -151,12 +151,12 @@ public final class ScalarReader {
     /** Warns about a quoted number or boolean. The meaning is clear, but aion-core, AION's predecessor, rejects it. */
     private void warnIfQuoted(ScalarNode node, String label) {
         if (node.getScalarStyle() != ScalarStyle.PLAIN) {
-            faults.warning(NodeFacts.at(node), message(label, node, "is in quotes"), "remove the quotes");
+            faults.warning(NodeInfo.positionOf(node), message(label, node, "is in quotes"), "remove the quotes");
         }
     }
 
     private static String message(String label, ScalarNode node, String reason) {
-        String shown = ShapeReader.truncate(Secrets.mask(label, node.getValue()));
-        return "'" + label + ": " + shown.replaceAll("\\s+", " ") + "' " + reason;
+        String maskedValue = ShapeReader.truncate(Secrets.mask(label, node.getValue()));
+        return "'" + label + ": " + maskedValue.replaceAll("\\s+", " ") + "' " + reason;
     }
 }

@@ -24,13 +24,13 @@ public sealed interface Shape {
     /**
      * An integer within a range.
      *
-     * @param why the reason for the range, shown as a hint
+     * @param rangeReason the reason for the range, shown as a hint
      * @param unitMillis for a duration, its unit in milliseconds, such as 1000 for seconds. The user may then also
      *     write {@code 5m}. 0 if the number is not a duration
      */
-    record WholeNumber(long min, long max, String why, long unitMillis) implements Shape {
-        public WholeNumber(long min, long max, String why) {
-            this(min, max, why, 0);
+    record WholeNumber(long min, long max, String rangeReason, long unitMillis) implements Shape {
+        public WholeNumber(long min, long max, String rangeReason) {
+            this(min, max, rangeReason, 0);
         }
 
         @Override
@@ -43,7 +43,7 @@ public sealed interface Shape {
     record Text(TextRule rule) implements Shape {
         @Override
         public String describe() {
-            return rule.what();
+            return rule.description();
         }
     }
 
@@ -68,7 +68,7 @@ public sealed interface Shape {
     }
 
     /** A list. Messages show {@code example} as a sample of valid YAML. */
-    record ListOf(Shape item, int max, String example) implements Shape {
+    record ListOf(Shape itemShape, int maxEntries, String example) implements Shape {
         @Override
         public String describe() {
             return "a list";
@@ -78,21 +78,21 @@ public sealed interface Shape {
     /**
      * A mapping with user-defined names.
      *
-     * @param orText a string that may replace the mapping, such as the path of a file with the entries, or {@code null}
+     * @param textAlternative a string that may replace the mapping, such as the path of a file with the entries, or {@code null}
      */
     record MapOf(
-            TextRule names,
-            Shape value,
-            int max,
+            TextRule nameRule,
+            Shape valueShape,
+            int maxEntries,
             String example,
-            @Nullable Text orText) implements Shape {
-        public MapOf(TextRule names, Shape value, int max, String example) {
-            this(names, value, max, example, null);
+            @Nullable Text textAlternative) implements Shape {
+        public MapOf(TextRule nameRule, Shape valueShape, int maxEntries, String example) {
+            this(nameRule, valueShape, maxEntries, example, null);
         }
 
         @Override
         public String describe() {
-            return "a mapping of names to values" + (orText == null ? "" : ", or " + orText.describe());
+            return "a mapping of names to values" + (textAlternative == null ? "" : ", or " + textAlternative.describe());
         }
     }
 
@@ -101,7 +101,7 @@ public sealed interface Shape {
      *
      * @param title its name in messages, such as "a port"
      * @param strict whether an unknown key is an error, because ignoring it would be harmful
-     * @param others the definition of further allowed keys, or {@code null}. Its name is a regular expression that
+     * @param patternKey the definition of further allowed keys, or {@code null}. Its name is a regular expression that
      *     those keys must match
      */
     record Group(
@@ -109,7 +109,7 @@ public sealed interface Shape {
             List<Key> keys,
             boolean strict,
             KeyHints hints,
-            @Nullable Key others) implements Shape {
+            @Nullable Key patternKey) implements Shape {
         public Group {
             keys = List.copyOf(keys);
         }
@@ -130,7 +130,7 @@ public sealed interface Shape {
          * Returns a copy that accepts further keys. The name of {@code pattern} is a regular expression that those keys
          * must match.
          */
-        public Group withOthers(Key pattern) {
+        public Group withPatternKey(Key pattern) {
             return new Group(title, keys, strict, hints, pattern);
         }
 

@@ -1,14 +1,14 @@
 package io.aion.services.shape;
 
-import static io.aion.services.yaml.NodeFacts.at;
-import static io.aion.services.yaml.NodeFacts.isNull;
-import static io.aion.services.yaml.NodeFacts.kind;
+import static io.aion.services.yaml.NodeInfo.positionOf;
+import static io.aion.services.yaml.NodeInfo.isNull;
+import static io.aion.services.yaml.NodeInfo.describeKind;
 
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
-import io.aion.services.shape.Item.Field;
-import io.aion.services.shape.Item.Fields;
-import io.aion.services.shape.Item.Items;
+import io.aion.services.shape.ParsedItem.Field;
+import io.aion.services.shape.ParsedItem.Fields;
+import io.aion.services.shape.ParsedItem.Items;
 import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Group;
@@ -34,7 +34,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Converts YAML nodes to {@link Item}s, validating each against its {@link Shape} (its expected type). Invalid values
+ * Converts YAML nodes to {@link ParsedItem}s, validating each against its {@link Shape} (its expected type). Invalid values
  * are reported to {@link Faults} and omitted, so that one pass finds all errors.
  *
  * <p>There are two shapes for mappings. A {@code MapOf} has names that the user chooses, and a {@code Group} has
@@ -43,14 +43,14 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 public final class ShapeReader {
 
     private final Faults faults;
-    private final MappingEntries entries;
-    private final ScalarReader scalars;
+    private final MappingEntries entryReader;
+    private final ScalarReader scalarReader;
     private final ValueWarnings warnings;
 
     public ShapeReader(YamlDocument document, Faults faults) {
         this.faults = faults;
-        this.entries = new MappingEntries(faults);
-        this.scalars = new ScalarReader(faults);
+        this.entryReader = new MappingEntries(faults);
+        this.scalarReader = new ScalarReader(faults);
         this.warnings = new ValueWarnings(document, faults);
     }
 
@@ -61,71 +61,71 @@ public final class ShapeReader {
      * @return the value, or empty if it is unusable. A mapping or a list of mappings may be returned although errors
      *     were reported for some of its entries
      */
-    public Optional<Item> read(Node node, Shape shape, String label) {
+    public Optional<ParsedItem> read(Node node, Shape shape, String label) {
         return switch (shape) {
-            case Bool bool -> scalar(node, bool, label).flatMap(scalar -> scalars.bool(scalar, label));
+            case Bool bool -> requireScalar(node, bool, label).flatMap(scalar -> scalarReader.readBoolean(scalar, label));
             case WholeNumber whole ->
-                scalar(node, whole, label).flatMap(scalar -> scalars.integer(scalar, whole, label));
-            case Text text -> scalar(node, text, label).flatMap(scalar -> scalars.text(scalar, text, label));
-            case Choice choice -> scalar(node, choice, label).flatMap(scalar -> scalars.choice(scalar, choice, label));
-            case Shape.Scalar any -> scalar(node, any, label).flatMap(scalar -> scalars.any(scalar, any, label));
-            case ListOf list -> list(node, list, label);
-            case MapOf map -> map(node, map, label);
-            case Group group -> group(node, group, label);
+                requireScalar(node, whole, label).flatMap(scalar -> scalarReader.readInteger(scalar, whole, label));
+            case Text text -> requireScalar(node, text, label).flatMap(scalar -> scalarReader.readText(scalar, text, label));
+            case Choice choice -> requireScalar(node, choice, label).flatMap(scalar -> scalarReader.readChoice(scalar, choice, label));
+            case Shape.Scalar anyScalar -> requireScalar(node, anyScalar, label).flatMap(scalar -> scalarReader.readAny(scalar, anyScalar, label));
+            case ListOf list -> readList(node, list, label);
+            case MapOf map -> readMap(node, map, label);
+            case Group group -> readGroup(node, group, label);
         };
     }
 
-    private Optional<ScalarNode> scalar(Node node, Shape shape, String label) {
+    private Optional<ScalarNode> requireScalar(Node node, Shape shape, String label) {
         if (node instanceof ScalarNode scalar) {
             return Optional.of(scalar);
         }
-        String quotes = shape instanceof Text ? "put quotes around a text with brackets or braces" : "";
-        faults.error(at(node), "'" + label + "' is " + kind(node) + ", but must be " + shape.describe(), quotes);
+        String quoteHint = shape instanceof Text ? "put quotes around a text with brackets or braces" : "";
+        faults.error(positionOf(node), "'" + label + "' is " + describeKind(node) + ", but must be " + shape.describe(), quoteHint);
         return Optional.empty();
     }
 
-    private Optional<Item> list(Node node, ListOf list, String label) {
+    private Optional<ParsedItem> readList(Node node, ListOf list, String label) {
         if (isNull(node)) {
-            return Optional.of(new Items(List.of(), at(node)));
+            return Optional.of(new Items(List.of(), positionOf(node)));
         }
         if (!(node instanceof SequenceNode sequence)) {
             faults.error(
-                    at(node),
-                    "'" + label + "' is " + kind(node) + ", but must be a list",
+                    positionOf(node),
+                    "'" + label + "' is " + describeKind(node) + ", but must be a list",
                     hint(node, "as in: " + list.example()));
             return Optional.empty();
         }
-        if (sequence.getValue().size() > list.max()) {
+        if (sequence.getValue().size() > list.maxEntries()) {
             faults.error(
-                    at(node),
-                    "'" + label + "' has " + sequence.getValue().size() + " entries; at most " + list.max()
+                    positionOf(node),
+                    "'" + label + "' has " + sequence.getValue().size() + " entries; at most " + list.maxEntries()
                             + " are allowed");
             return Optional.empty();
         }
         warnings.checkCommas(sequence, label);
-        List<Item> items = new ArrayList<>();
-        boolean valid = true;
-        for (Node each : sequence.getValue()) {
-            if (isNull(each)) {
-                faults.error(at(each), "an entry of '" + label + "' is empty", "as in: " + list.example());
-                valid = false;
+        List<ParsedItem> items = new ArrayList<>();
+        boolean isValid = true;
+        for (Node itemNode : sequence.getValue()) {
+            if (isNull(itemNode)) {
+                faults.error(positionOf(itemNode), "an entry of '" + label + "' is empty", "as in: " + list.example());
+                isValid = false;
             } else {
-                warnings.check(new Entry(label, at(each), each), list.item());
-                Optional<Item> item = read(each, list.item(), label);
-                valid &= item.isPresent();
+                warnings.check(new Entry(label, positionOf(itemNode), itemNode), list.itemShape());
+                Optional<ParsedItem> item = read(itemNode, list.itemShape(), label);
+                isValid &= item.isPresent();
                 item.ifPresent(items::add);
             }
         }
         // Mappings are independent of each other, so keep the valid ones for later checks.
-        return valid || list.item() instanceof Group ? Optional.of(new Items(items, at(node))) : Optional.empty();
+        return isValid || list.itemShape() instanceof Group ? Optional.of(new Items(items, positionOf(node))) : Optional.empty();
     }
 
-    private Optional<Item> map(Node node, MapOf map, String label) {
+    private Optional<ParsedItem> readMap(Node node, MapOf map, String label) {
         if (isNull(node)) {
-            return Optional.of(new Fields(Map.of(), Set.of(), at(node)));
+            return Optional.of(new Fields(Map.of(), Set.of(), positionOf(node)));
         }
         // Some mappings may be replaced by a string, such as the path of a file with the entries.
-        Text text = map.orText();
+        Text text = map.textAlternative();
         if (text != null
                 && node instanceof ScalarNode scalar
                 && text.rule().problem(scalar.getValue()).isEmpty()) {
@@ -133,103 +133,103 @@ public final class ShapeReader {
         }
         if (!(node instanceof MappingNode mapping)) {
             faults.error(
-                    at(node),
-                    "'" + label + "' is " + kind(node) + ", but must be " + map.describe(),
+                    positionOf(node),
+                    "'" + label + "' is " + describeKind(node) + ", but must be " + map.describe(),
                     hint(node, "as in: " + map.example()));
             return Optional.empty();
         }
         Map<String, Field> fields = new LinkedHashMap<>();
-        Set<String> bad = new HashSet<>();
-        List<Entry> all = entries.of(mapping);
-        if (all.size() > map.max()) {
+        Set<String> invalidKeys = new HashSet<>();
+        List<Entry> entries = entryReader.read(mapping);
+        if (entries.size() > map.maxEntries()) {
             faults.error(
-                    at(node), "'" + label + "' has " + all.size() + " entries; at most " + map.max() + " are allowed");
+                    positionOf(node), "'" + label + "' has " + entries.size() + " entries; at most " + map.maxEntries() + " are allowed");
             return Optional.empty();
         }
-        for (Entry entry : all) {
+        for (Entry entry : entries) {
             String problem = nameProblem(map, entry.key());
             if (!problem.isEmpty()) {
-                String example = map.names().example().isEmpty()
+                String example = map.nameRule().example().isEmpty()
                         ? ""
-                        : "as in: " + map.names().example();
+                        : "as in: " + map.nameRule().example();
                 faults.error(
-                        entry.at(),
+                        entry.position(),
                         "the name '" + truncate(entry.key()) + "' in '" + label + "' " + problem,
                         hint(entry.key(), example));
-                bad.add(entry.key());
+                invalidKeys.add(entry.key());
             }
-            warnings.check(entry, map.value());
-            value(entry, map.value(), fields, bad);
+            warnings.check(entry, map.valueShape());
+            readEntry(entry, map.valueShape(), fields, invalidKeys);
         }
-        return Optional.of(new Fields(fields, bad, at(node)));
+        return Optional.of(new Fields(fields, invalidKeys, positionOf(node)));
     }
 
     /** Returns why a name is invalid. Even where any word is allowed, a leading or trailing space is a mistake. */
     private static String nameProblem(MapOf map, String name) {
-        String problem = map.names().problem(name);
-        return problem.isEmpty() && Lookalikes.outerBlank(name).isPresent() ? "begins or ends with a blank" : problem;
+        String problem = map.nameRule().problem(name);
+        return problem.isEmpty() && Lookalikes.findOuterBlank(name).isPresent() ? "begins or ends with a blank" : problem;
     }
 
-    private Optional<Item> group(Node node, Group group, String label) {
+    private Optional<ParsedItem> readGroup(Node node, Group group, String label) {
         if (!(node instanceof MappingNode) && !isNull(node)) {
-            String first = group.keys().getFirst().name();
+            String firstKey = group.keys().getFirst().name();
             faults.error(
-                    at(node),
-                    "'" + label + "' is " + kind(node) + ", but must be " + group.describe(),
-                    hint(node, "as in: " + first + ": ..."));
+                    positionOf(node),
+                    "'" + label + "' is " + describeKind(node) + ", but must be " + group.describe(),
+                    hint(node, "as in: " + firstKey + ": ..."));
             return Optional.empty();
         }
         Map<String, Field> fields = new LinkedHashMap<>();
-        Set<String> bad = new HashSet<>();
-        Map<String, FilePosition> empty = new LinkedHashMap<>();
-        List<Entry> all = node instanceof MappingNode mapping ? entries.of(mapping) : List.of();
-        for (Entry entry : all) {
+        Set<String> invalidKeys = new HashSet<>();
+        Map<String, FilePosition> emptyKeys = new LinkedHashMap<>();
+        List<Entry> entries = node instanceof MappingNode mapping ? entryReader.read(mapping) : List.of();
+        for (Entry entry : entries) {
             // Look for a key with this exact name, and then try the group's regular expression for further keys.
             Optional<Key> key = group.keys().stream()
-                    .filter(k -> k.name().equals(entry.key()))
+                    .filter(candidate -> candidate.name().equals(entry.key()))
                     .findFirst()
-                    .or(() -> Optional.ofNullable(group.others())
-                            .filter(k -> entry.key().matches(k.name())));
+                    .or(() -> Optional.ofNullable(group.patternKey())
+                            .filter(candidate -> entry.key().matches(candidate.name())));
             if (key.isEmpty()) {
                 if (group.strict()) {
                     UnknownKey.reportStrict(entry, group, faults);
                 } else {
-                    UnknownKey.report(entry, group, all, faults);
+                    UnknownKey.report(entry, group, entries, faults);
                 }
             } else {
                 warnings.check(entry, key.get().shape());
                 // A key without a value normally gets its default. In a strict group, a list without a value is empty
                 // instead, because its default may mean "everything".
                 if (!isNull(entry.value()) || (group.strict() && key.get().shape() instanceof ListOf)) {
-                    value(entry, key.get().shape(), fields, bad);
+                    readEntry(entry, key.get().shape(), fields, invalidKeys);
                 } else if (group.strict() && key.get().shape() instanceof Bool) {
                     // The default may be the opposite of what the user meant to write.
-                    faults.error(entry.at(), "'" + entry.key() + "' has no value", "write yes or no, or remove it");
+                    faults.error(entry.position(), "'" + entry.key() + "' has no value", "write yes or no, or remove it");
                 } else {
-                    empty.put(entry.key(), entry.at());
+                    emptyKeys.put(entry.key(), entry.position());
                 }
             }
         }
-        boolean valid = true;
+        boolean isValid = true;
         for (Key key : group.keys()) {
             if (key.required() && !fields.containsKey(key.name())) {
-                valid = false;
-                if (!bad.contains(key.name())) {
-                    faults.error(at(node), group.title() + " has no '" + key.name() + "'", key.meaning());
+                isValid = false;
+                if (!invalidKeys.contains(key.name())) {
+                    faults.error(positionOf(node), group.title() + " has no '" + key.name() + "'", key.description());
                 }
             }
         }
-        return valid ? Optional.of(new Fields(fields, bad, empty, at(node))) : Optional.empty();
+        return isValid ? Optional.of(new Fields(fields, invalidKeys, emptyKeys, positionOf(node))) : Optional.empty();
     }
 
-    /** Parses an entry into {@code fields}, and adds its key to {@code bad} if that reports any error. */
-    private void value(Entry entry, Shape shape, Map<String, Field> fields, Set<String> bad) {
-        int before = faults.errors();
-        Optional<Item> item = read(entry.value(), shape, entry.key());
-        if (faults.errors() > before) {
-            bad.add(entry.key());
+    /** Parses an entry into {@code fields}, and adds its key to {@code invalidKeys} if that reports any error. */
+    private void readEntry(Entry entry, Shape shape, Map<String, Field> fields, Set<String> invalidKeys) {
+        int errorsBefore = faults.errorCount();
+        Optional<ParsedItem> item = read(entry.value(), shape, entry.key());
+        if (faults.errorCount() > errorsBefore) {
+            invalidKeys.add(entry.key());
         }
-        item.ifPresent(value -> fields.put(entry.key(), new Field(entry.at(), value)));
+        item.ifPresent(value -> fields.put(entry.key(), new Field(entry.position(), value)));
     }
 
     private static String hint(Node node, String fallback) {

@@ -12,22 +12,22 @@ import io.aion.services.yaml.Lookalikes;
 public final class TextRules {
 
     /** The hostname of a pod is {@code <service>-<NNN>}, and may have at most 63 characters. */
-    static final int SERVICE_NAME_MAX = 59;
+    static final int MAX_SERVICE_NAME_LENGTH = 59;
 
     /** The characters that are safe in queue names, file names and URLs. */
-    private static final String WORD = "[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?";
+    private static final String NAME_REGEX = "[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?";
 
-    private static final String WORD_FORMAT =
+    private static final String NAME_DESCRIPTION =
             "made of letters, digits, '-', '_' and '.' with a letter or digit at both ends";
 
     public static final TextRule SERVICE_NAME = TextRule.of(
-                    WORD, SERVICE_NAME_MAX, "a name " + WORD_FORMAT, "load-watch")
-            .withReason(TextRules::badWord);
+                    NAME_REGEX, MAX_SERVICE_NAME_LENGTH, "a name " + NAME_DESCRIPTION, "load-watch")
+            .withReason(TextRules::explainInvalidName);
     public static final TextRule DEVICE_NAME =
-            TextRule.of(WORD, 128, "a name " + WORD_FORMAT, "device-002").withReason(TextRules::badWord);
+            TextRule.of(NAME_REGEX, 128, "a name " + NAME_DESCRIPTION, "device-002").withReason(TextRules::explainInvalidName);
     /** The name of anything else, such as a port, a page or a topic. */
     public static final TextRule OTHER_NAME =
-            TextRule.of(WORD, 63, "a name " + WORD_FORMAT, "http").withReason(TextRules::badWord);
+            TextRule.of(NAME_REGEX, 63, "a name " + NAME_DESCRIPTION, "http").withReason(TextRules::explainInvalidName);
 
     /**
      * A connection key, which becomes part of a RabbitMQ routing key of at most 255 bytes. {@code NameChecks} checks
@@ -42,20 +42,20 @@ public final class TextRules {
                     256,
                     "the name of an environment variable: letters, digits and '_'",
                     "LOG_LEVEL")
-            .withReason(TextRules::badEnvName);
+            .withReason(TextRules::explainInvalidEnvName);
 
     /** Linux limits a variable to 128 KiB. A quarter of that leaves room for the other variables. */
     public static final TextRule ENV_VALUE =
-            TextRule.of("[^\\u0000]*", 32_768, "a text", "").withReason(t -> "contains a NUL character");
+            TextRule.of("[^\\u0000]*", 32_768, "a text", "").withReason(text -> "contains a NUL character");
 
-    public static final TextRule ANY = TextRule.of("[^\\u0000]*", 4_096, "a text", "");
-    public static final TextRule ARGUMENT = TextRule.of("[^\\u0000]*", 32_768, "a text", "");
+    public static final TextRule ANY_TEXT = TextRule.of("[^\\u0000]*", 4_096, "a text", "");
+    public static final TextRule COMMAND_ARGUMENT = TextRule.of("[^\\u0000]*", 32_768, "a text", "");
     public static final TextRule ADDRESS = TextRule.of(
                     "[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*",
                     253,
                     "a host name or an address",
                     "192.168.0.12")
-            .withReason(t -> t.contains("://") || t.contains(":")
+            .withReason(text -> text.contains("://") || text.contains(":")
                     ? "is more than a host name or an address: leave out scheme and port"
                     : "");
     public static final TextRule ABSOLUTE_PATH =
@@ -66,16 +66,16 @@ public final class TextRules {
                     512,
                     "a path below the position's folder",
                     "vision/face")
-            .withReason(t -> t.startsWith("/")
+            .withReason(text -> text.startsWith("/")
                     ? "begins with '/', but it is a path below the position's folder"
-                    : t.contains("..") ? "leaves the position's folder by '..'" : "");
+                    : text.contains("..") ? "leaves the position's folder by '..'" : "");
     /** A relative path without {@code .} or {@code ..} segments. */
     public static final TextRule DATA_FOLDER = TextRule.of(
                     "(?!(.*/)?\\.\\.?(/|$))[^/\\u0000]+(/[^/\\u0000]+)*/?",
                     512,
                     "a folder below that of the instance, AION_HOME/Data/<service>_<number>",
                     "frames")
-            .withReason(t -> t.startsWith("/")
+            .withReason(text -> text.startsWith("/")
                     ? "begins with '/', but it is a folder below AION_HOME/Data/<service>_<number>"
                     : "");
     /** A field path as written after {@code meta.} in {@code GET /api/kanban}. */
@@ -85,7 +85,7 @@ public final class TextRules {
             "a field of the metadata: keys with dots between them",
             "person.id");
 
-    public static final TextRule TAG =
+    public static final TextRule IMAGE_TAG =
             TextRule.of("[A-Za-z0-9_][A-Za-z0-9_.-]*", 128, "an image tag: letters, digits, '_', '.' and '-'", "1.2.0");
     public static final TextRule KUBERNETES_NAME = TextRule.of(
             "[a-z0-9]([a-z0-9.-]*[a-z0-9])?",
@@ -100,24 +100,24 @@ public final class TextRules {
 
     /** The name in a {@code ${value:name}} placeholder. */
     public static final TextRule VALUE_NAME =
-            TextRule.of(WORD, 63, "a name " + WORD_FORMAT, "plc").withReason(TextRules::badWord);
+            TextRule.of(NAME_REGEX, 63, "a name " + NAME_DESCRIPTION, "plc").withReason(TextRules::explainInvalidName);
 
     public static final TextRule PUBLIC_KEY = TextRule.of("[A-Za-z0-9+/]+=*", 1_024, "a public key in Base64", "");
 
     public static final TextRule MEMORY = TextRule.of(
                     "[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+|[KMGTPE]i|[kMGTPE])?", 32, "an amount of memory", "512Mi")
-            .withReason(TextRules::badMemory);
+            .withReason(TextRules::explainInvalidMemory);
     public static final TextRule CPU = TextRule.of("[0-9]+(\\.[0-9]+)?m?", 32, "an amount of CPU", "500m");
     public static final TextRule VOLUME = TextRule.of(
                     "/[^:\\u0000]*:/[^:\\u0000]*(:(None|HostToContainer|Bidirectional))?",
                     2_048,
                     "container:host[:propagation]",
                     "/data:/var/lib/aion/Data/shared")
-            .withReason(Volumes::explain);
+            .withReason(Volumes::explainInvalid);
 
     private TextRules() {}
 
-    private static String badWord(String text) {
+    private static String explainInvalidName(String text) {
         if (text.isEmpty()) {
             return "is empty";
         }
@@ -125,20 +125,20 @@ public final class TextRules {
             int c = text.codePointAt(i);
             // Only ASCII letters and digits are allowed.
             if (c > 126 || !(Character.isLetterOrDigit(c) || c == '.' || c == '_' || c == '-')) {
-                return "has the character " + Lookalikes.describe(c) + "; a name is " + WORD_FORMAT;
+                return "has the character " + Lookalikes.describe(c) + "; a name is " + NAME_DESCRIPTION;
             }
         }
         return "";
     }
 
-    private static String badEnvName(String text) {
+    private static String explainInvalidEnvName(String text) {
         if (text.isEmpty()) {
             return "is empty";
         }
         return Character.isDigit(text.charAt(0)) ? "begins with a digit; names of environment variables must not" : "";
     }
 
-    private static String badMemory(String text) {
+    private static String explainInvalidMemory(String text) {
         if (text.matches("[0-9.]+ ?[kKMGT][bB]")) {
             return "is not an amount of memory: write the unit without B";
         }

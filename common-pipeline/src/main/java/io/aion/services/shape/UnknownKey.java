@@ -28,66 +28,66 @@ public final class UnknownKey {
     private UnknownKey() {}
 
     /**
-     * Adds an error or a warning for the unknown {@code entry} of a YAML mapping. {@code all} holds the mapping's
+     * Adds an error or a warning for the unknown {@code entry} of a YAML mapping. {@code siblings} holds the mapping's
      * entries, and {@code group} defines the keys that it may have.
      */
-    public static void report(Entry entry, Group group, List<Entry> all, Faults faults) {
+    public static void report(Entry entry, Group group, List<Entry> siblings, Faults faults) {
         String name = entry.key();
         Optional<ForeignSyntax> syntax = ForeignSyntax.find(name);
         if (syntax.isPresent()) {
             reportForeignSyntax(entry, group, syntax.get(), faults);
             return;
         }
-        List<Key> unused = group.keys().stream()
-                .filter(key -> all.stream().noneMatch(other -> other.key().equals(key.name())))
+        List<Key> absentKeys = group.keys().stream()
+                .filter(key -> siblings.stream().noneMatch(other -> other.key().equals(key.name())))
                 .toList();
-        Optional<String> near =
-                Spelling.nearest(name, unused.stream().map(Key::name).toList());
-        Optional<String> alias = byAlias(entry, group);
-        boolean isTypo = near.isPresent() && Spelling.isTypoOf(name, near.get());
+        Optional<String> nearestKey =
+                Spelling.nearest(name, absentKeys.stream().map(Key::name).toList());
+        Optional<String> synonymMatch = findBySynonym(entry, group);
+        boolean isTypo = nearestKey.isPresent() && Spelling.isTypoOf(name, nearestKey.get());
         // A file with 'services' instead of 'microservices' would stop all microservices.
-        boolean stopsAll = alias.equals(Optional.of(MICROSERVICES))
-                && unused.stream().anyMatch(key -> key.name().equals(MICROSERVICES));
-        if (isTypo || stopsAll) {
+        boolean wouldStopAll = synonymMatch.equals(Optional.of(MICROSERVICES))
+                && absentKeys.stream().anyMatch(key -> key.name().equals(MICROSERVICES));
+        if (isTypo || wouldStopAll) {
             faults.error(
-                    entry.at(),
+                    entry.position(),
                     "unknown key '" + name + "' in " + group.title(),
-                    ScalarReader.didYouMean(alias.or(() -> near).orElseThrow()));
+                    ScalarReader.didYouMean(synonymMatch.or(() -> nearestKey).orElseThrow()));
             return;
         }
         Optional<String> advice = group.hints().advice(name, group);
         if (advice.isPresent()) {
             // This stays a warning for a file that an earlier release has accepted.
             faults.errorIfNew(
-                    entry.at(),
+                    entry.position(),
                     "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title()
                             + "; kanban would not go as it says",
-                    alias.map(ScalarReader::didYouMean).orElse(advice.get()));
+                    synonymMatch.map(ScalarReader::didYouMean).orElse(advice.get()));
             return;
         }
-        String hint = alias.or(() -> near)
+        String hint = synonymMatch.or(() -> nearestKey)
                 .map(ScalarReader::didYouMean)
                 .or(() -> group.hints().placementHint(name, entry.value() instanceof MappingNode, group))
                 .orElse("");
-        faults.warning(entry.at(), withoutEffect(name, group), hint);
+        faults.warning(entry.position(), noEffectMessage(name, group), hint);
     }
 
     /** Reports an unknown key as an error. Use this for a strict group, in which ignoring any key would be harmful. */
     static void reportStrict(Entry entry, Group group, Faults faults) {
         List<String> names = group.keys().stream().map(Key::name).toList();
-        Optional<String> intended = byAlias(entry, group).or(() -> Spelling.nearest(entry.key(), names));
+        Optional<String> suggestion = findBySynonym(entry, group).or(() -> Spelling.nearest(entry.key(), names));
         faults.error(
-                entry.at(),
+                entry.position(),
                 "unknown key '" + ShapeReader.truncate(entry.key()) + "' in " + group.title(),
                 ShapeReader.hint(
                         entry.key(),
-                        intended.map(ScalarReader::didYouMean).orElse("there are " + String.join(", ", names))));
+                        suggestion.map(ScalarReader::didYouMean).orElse("there are " + String.join(", ", names))));
     }
 
     /** Returns the known key of which the entry's key is a synonym, such as {@code scale} for {@code replicas}. */
-    private static Optional<String> byAlias(Entry entry, Group group) {
+    private static Optional<String> findBySynonym(Entry entry, Group group) {
         return group.keys().stream()
-                .filter(key -> key.alsoCalled().stream().anyMatch(entry.key()::equalsIgnoreCase))
+                .filter(key -> key.synonyms().stream().anyMatch(entry.key()::equalsIgnoreCase))
                 .filter(key -> fits(key.shape(), entry.value()))
                 .map(Key::name)
                 .findFirst();
@@ -99,18 +99,18 @@ public final class UnknownKey {
      */
     private static void reportForeignSyntax(Entry entry, Group group, ForeignSyntax syntax, Faults faults) {
         String name = entry.key();
-        String intended = syntax.mended().replaceFirst(":.*", "").strip();
-        boolean known =
-                !syntax.isComment() && group.keys().stream().anyMatch(key -> Spelling.isTypoOf(intended, key.name()));
-        if (known || Lookalikes.outerBlank(name).isPresent()) {
+        String correctedKey = syntax.correctedText().replaceFirst(":.*", "").strip();
+        boolean resemblesKnownKey =
+                !syntax.isComment() && group.keys().stream().anyMatch(key -> Spelling.isTypoOf(correctedKey, key.name()));
+        if (resemblesKnownKey || Lookalikes.findOuterBlank(name).isPresent()) {
             faults.error(
-                    entry.at(), "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title(), syntax.hint());
+                    entry.position(), "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title(), syntax.hint());
         } else {
-            faults.warning(entry.at(), withoutEffect(name, group), syntax.hint());
+            faults.warning(entry.position(), noEffectMessage(name, group), syntax.hint());
         }
     }
 
-    private static String withoutEffect(String name, Group group) {
+    private static String noEffectMessage(String name, Group group) {
         return "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title() + "; it has no effect";
     }
 
@@ -119,7 +119,7 @@ public final class UnknownKey {
      * different suggestions.
      */
     private static boolean fits(Shape shape, Node value) {
-        boolean collection = shape instanceof MapOf || shape instanceof Group || shape instanceof ListOf;
-        return collection || !(value instanceof MappingNode);
+        boolean isCollection = shape instanceof MapOf || shape instanceof Group || shape instanceof ListOf;
+        return isCollection || !(value instanceof MappingNode);
     }
 }

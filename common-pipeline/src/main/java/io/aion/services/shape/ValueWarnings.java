@@ -7,7 +7,7 @@ import io.aion.services.shape.Shape.Text;
 import io.aion.services.yaml.ForeignSyntax;
 import io.aion.services.yaml.Lookalikes;
 import io.aion.services.yaml.MappingEntries.Entry;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlDocument;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
@@ -41,20 +41,20 @@ final class ValueWarnings {
         if (!(entry.value() instanceof ScalarNode value)) {
             return;
         }
-        FilePosition at = NodeFacts.at(value);
-        boolean empty = value.getTag().equals(Tag.NULL) && value.getValue().isEmpty();
-        if (document.lonely().contains(value)) {
+        FilePosition at = NodeInfo.positionOf(value);
+        boolean isEmpty = value.getTag().equals(Tag.NULL) && value.getValue().isEmpty();
+        if (document.unusedAnchors().contains(value)) {
             String anchor = ShapeReader.truncate(Secrets.mask(entry.key(), value.getAnchor()));
             faults.warning(
                     at,
                     "'&" + anchor + "' is an anchor that no alias uses, and not part of the value"
-                            + (empty ? ", which is empty" : ""),
+                            + (isEmpty ? ", which is empty" : ""),
                     "a text that begins with '&' needs quotes");
         }
         if (!(shape instanceof Text)) {
             return;
         }
-        if (empty) {
+        if (isEmpty) {
             if (HASH_WORD.matcher(document.restOfLine(value.getStartMark())).matches()) {
                 faults.warning(
                         at,
@@ -71,9 +71,9 @@ final class ValueWarnings {
         if (list.getFlowStyle() == DumperOptions.FlowStyle.FLOW) {
             list.getValue().stream()
                     .filter(item -> item instanceof ScalarNode scalar && scalar.getScalarStyle() == ScalarStyle.PLAIN)
-                    .forEach(item -> Lookalikes.comma(((ScalarNode) item).getValue())
+                    .forEach(item -> Lookalikes.findComma(((ScalarNode) item).getValue())
                             .ifPresent(comma -> faults.warning(
-                                    NodeFacts.at(item),
+                                    NodeInfo.positionOf(item),
                                     "an entry of '" + label + "' includes the character " + Lookalikes.describe(comma)
                                             + ", which separates no entries",
                                     "write ',' instead, or " + QUOTE_HINT)));
@@ -85,14 +85,14 @@ final class ValueWarnings {
                 .filter(ForeignSyntax::isComment)
                 .ifPresent(syntax -> faults.warning(
                         at,
-                        "the value of '" + key + "' includes " + syntax.what() + ": " + syntax.remedy(),
+                        "the value of '" + key + "' includes " + syntax.description() + ": " + syntax.remedy(),
                         QUOTE_HINT));
-        Lookalikes.outerBlank(value)
+        Lookalikes.findOuterBlank(value)
                 .ifPresent(blank -> faults.warning(
                         at,
                         "the value of '" + key + "' begins or ends with the character " + Lookalikes.describe(blank),
                         QUOTE_HINT));
-        Lookalikes.quote(value)
+        Lookalikes.findOpeningQuote(value)
                 .ifPresent(quote -> faults.warning(
                         at,
                         "the value of '" + key + "' includes the character " + Lookalikes.describe(quote)

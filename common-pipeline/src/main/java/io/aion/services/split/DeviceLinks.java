@@ -4,7 +4,7 @@ import static io.aion.services.split.Placement.MASTER;
 
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlNodes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,8 +24,8 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 final class DeviceLinks {
 
-    private static final String DEVICE = "device";
-    private static final String DEVICES = "devices";
+    private static final String DEVICE_KEY = "device";
+    private static final String DEVICES_KEY = "devices";
 
     /** The keys of another device that are passed to a worker. They exclude the SSH password. */
     private static final Set<String> SHARED_KEYS = Set.of("addr", "aionPort", "maxRate");
@@ -44,53 +44,53 @@ final class DeviceLinks {
     }
 
     /** Returns a microservice's entry with its edges resolved for the given device. */
-    Node route(Node service, String device, Faults faults) {
+    Node resolveEdges(Node service, String device, Faults faults) {
         return YamlNodes.find(service, "nextService")
-                .map(keys -> YamlNodes.mapEntries(keys, (_, entry) -> Optional.of(routeEntry(entry, device, faults))))
-                .map(keys -> YamlNodes.with(service, "nextService", keys))
+                .map(routes -> YamlNodes.mapEntries(routes, (_, entry) -> Optional.of(resolveTargets(entry, device, faults))))
+                .map(routes -> YamlNodes.with(service, "nextService", routes))
                 .orElse(service);
     }
 
-    private Node routeEntry(Node entry, String from, Faults faults) {
-        if (!(entry instanceof SequenceNode)) {
-            return entry;
+    private Node resolveTargets(Node targets, String from, Faults faults) {
+        if (!(targets instanceof SequenceNode)) {
+            return targets;
         }
-        List<Node> routed = new ArrayList<>();
-        for (Node next : YamlNodes.items(entry)) {
-            for (String to : receivers(next, from, faults)) {
+        List<Node> resolved = new ArrayList<>();
+        for (Node next : YamlNodes.items(targets)) {
+            for (String to : receivingDevices(next, from, faults)) {
                 if (to.equals(from)) {
-                    routed.add(YamlNodes.without(next, DEVICE));
+                    resolved.add(YamlNodes.without(next, DEVICE_KEY));
                 } else {
-                    link(from, to, next, faults);
-                    routed.add(YamlNodes.with(next, DEVICE, YamlNodes.text(nameOn(from, to), next)));
+                    addLink(from, to, next, faults);
+                    resolved.add(YamlNodes.with(next, DEVICE_KEY, YamlNodes.text(nameKnownTo(from, to), next)));
                 }
             }
         }
-        return YamlNodes.list(entry, routed);
+        return YamlNodes.list(targets, resolved);
     }
 
     /**
      * Returns the devices to which a target leads. An explicit {@code device} wins. Otherwise the kanban stays on the
      * sender's device if the target runs there, and else goes to every device that runs the target.
      */
-    private List<String> receivers(Node next, String from, Faults faults) {
+    private List<String> receivingDevices(Node next, String from, Faults faults) {
         String name = YamlNodes.textAt(next, "name");
-        String declared = YamlNodes.textAt(next, DEVICE);
+        String declaredDevice = YamlNodes.textAt(next, DEVICE_KEY);
         List<String> devices = placement.devicesOf(name);
-        if (declared.isEmpty()) {
-            if (placement.has(name) && devices.isEmpty()) {
+        if (declaredDevice.isEmpty()) {
+            if (placement.hasService(name) && devices.isEmpty()) {
                 faults.error(
-                        NodeFacts.at(next),
+                        NodeInfo.positionOf(next),
                         "no worker runs '" + name + "' yet, so kanban for it would be lost",
                         "first join a worker that its targetNode matches");
             }
-            return !placement.has(name) || devices.contains(from) ? List.of(from) : devices;
+            return !placement.hasService(name) || devices.contains(from) ? List.of(from) : devices;
         }
-        String to = declared.equals(placement.masterName()) ? MASTER : declared;
+        String to = declaredDevice.equals(placement.masterName()) ? MASTER : declaredDevice;
         if (isManaged(to) && !devices.contains(to)) {
             faults.error(
-                    NodeFacts.at(next),
-                    "'" + name + "' does not run on '" + declared + "'",
+                    NodeInfo.positionOf(next),
+                    "'" + name + "' does not run on '" + declaredDevice + "'",
                     "remove 'device', or correct its targetNode");
             return List.of();
         }
@@ -98,17 +98,17 @@ final class DeviceLinks {
     }
 
     /** Records an edge between two devices, and checks that one of them can connect to the other. */
-    private void link(String from, String to, Node next, Faults faults) {
+    private void addLink(String from, String to, Node next, Faults faults) {
         linksOf(from).computeIfAbsent(to, _ -> new TreeSet<>());
         if (!isManaged(to)) {
             return;
         }
         linksOf(to).computeIfAbsent(from, _ -> new TreeSet<>()).add(YamlNodes.textAt(next, "name"));
         if (runsOriginal(from) || runsOriginal(to)) {
-            requireAddress(from, to, NodeFacts.at(next), faults);
+            requireAddress(from, to, NodeInfo.positionOf(next), faults);
         } else if (!from.equals(MASTER) && !to.equals(MASTER) && !hasAddress(from) && !hasAddress(to)) {
             faults.error(
-                    NodeFacts.at(next),
+                    NodeInfo.positionOf(next),
                     "kanban go from '" + from + "' to '" + to + "', but neither can reach the other",
                     "give one of them an 'addr' in 'devices', or send through a microservice on the master");
         }
@@ -144,14 +144,14 @@ final class DeviceLinks {
      */
     Node devicesOfMaster() {
         Node devices = YamlNodes.mapEntries(
-                YamlNodes.find(root, DEVICES).orElse(YamlNodes.emptyMapping(root)),
+                YamlNodes.find(root, DEVICES_KEY).orElse(YamlNodes.emptyMapping(root)),
                 (name, entry) -> name.equals(placement.masterName())
                         ? Optional.empty()
                         : Optional.of(YamlNodes.without(entry, "values")));
-        for (String other : linksOf(MASTER).keySet()) {
-            if (placement.workers().containsKey(other)) {
-                Node entry = YamlNodes.find(devices, other).orElse(YamlNodes.emptyMapping(root));
-                devices = YamlNodes.with(devices, other, withAllowed(entry, MASTER, other));
+        for (String peerName : linksOf(MASTER).keySet()) {
+            if (placement.workers().containsKey(peerName)) {
+                Node entry = YamlNodes.find(devices, peerName).orElse(YamlNodes.emptyMapping(root));
+                devices = YamlNodes.with(devices, peerName, withAllowed(entry, MASTER, peerName));
             }
         }
         return devices;
@@ -172,14 +172,14 @@ final class DeviceLinks {
         }
         Node devices = YamlNodes.with(
                 YamlNodes.emptyMapping(root), worker.master().name(), withAllowed(master, worker.name(), MASTER));
-        for (String other : linksOf(worker.name()).keySet()) {
-            if (!other.equals(MASTER)) {
-                Node entry = withAllowed(sharedEntry(other), worker.name(), other);
-                Worker peer = placement.workers().get(other);
-                if (peer != null && !peer.removed() && !peer.runsOriginal() && isManaged(other)) {
+        for (String peerName : linksOf(worker.name()).keySet()) {
+            if (!peerName.equals(MASTER)) {
+                Node entry = withAllowed(sharedEntry(peerName), worker.name(), peerName);
+                Worker peer = placement.workers().get(peerName);
+                if (peer != null && !peer.removed() && !peer.runsOriginal() && isManaged(peerName)) {
                     entry = YamlNodes.with(entry, "publicKey", YamlNodes.text(peer.publicKey(), root));
                 }
-                devices = YamlNodes.with(devices, other, entry);
+                devices = YamlNodes.with(devices, peerName, entry);
             }
         }
         return devices;
@@ -194,16 +194,16 @@ final class DeviceLinks {
         if (services.isEmpty()) {
             return entry;
         }
-        List<Node> all = new ArrayList<>(
+        List<Node> allowed = new ArrayList<>(
                 YamlNodes.find(entry, "allow").map(YamlNodes::items).orElse(List.of()));
-        services.forEach(service -> all.add(YamlNodes.text(service, root)));
-        return YamlNodes.with(entry, "allow", YamlNodes.list(root, all));
+        services.forEach(service -> allowed.add(YamlNodes.text(service, root)));
+        return YamlNodes.with(entry, "allow", YamlNodes.list(root, allowed));
     }
 
     /** Returns a device's entry, reduced to the keys that a worker may see. */
     private Node sharedEntry(String device) {
         return YamlNodes.mapEntries(
-                YamlNodes.find(root, DEVICES, device).orElse(YamlNodes.emptyMapping(root)),
+                YamlNodes.find(root, DEVICES_KEY, device).orElse(YamlNodes.emptyMapping(root)),
                 (key, value) -> SHARED_KEYS.contains(key) ? Optional.of(value) : Optional.empty());
     }
 
@@ -213,17 +213,17 @@ final class DeviceLinks {
     }
 
     private boolean hasAddress(String device) {
-        return YamlNodes.find(root, DEVICES, device, "addr").isPresent();
+        return YamlNodes.find(root, DEVICES_KEY, device, "addr").isPresent();
     }
 
     /**
      * Returns the name by which one device knows another. A worker may still know the master by the name that the
      * master had when the worker joined.
      */
-    private String nameOn(String device, String other) {
-        return other.equals(MASTER) && placement.workers().get(device) instanceof Worker worker
+    private String nameKnownTo(String device, String peerName) {
+        return peerName.equals(MASTER) && placement.workers().get(device) instanceof Worker worker
                 ? worker.master().name()
-                : other;
+                : peerName;
     }
 
     private Map<String, Set<String>> linksOf(String device) {

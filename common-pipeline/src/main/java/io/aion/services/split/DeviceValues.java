@@ -2,7 +2,7 @@ package io.aion.services.split;
 
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlNodes;
 import io.aion.services.yaml.YamlText;
 import java.util.HashSet;
@@ -19,24 +19,24 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  */
 public final class DeviceValues {
 
-    private static final String START = "${value";
+    private static final String REFERENCE_PREFIX = "${value";
     public static final Pattern REFERENCE = Pattern.compile("\\$\\{value:([A-Za-z0-9._-]+)\\}");
-    static final Pattern SECRET = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]+)}");
+    static final Pattern SECRET_REFERENCE = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]+)}");
 
     /**
      * The keys in which no values are substituted, because the pipeline's structure must be the same on all devices.
      */
-    public static final Set<String> FIXED = Set.of(Placement.TARGET_NODE, "nextService");
+    public static final Set<String> LITERAL_KEYS = Set.of(Placement.TARGET_NODE, "nextService");
 
     private final Node root;
     private final String device;
     private final Faults faults;
-    private final Set<FilePosition> unfilled = new HashSet<>();
+    private final Set<FilePosition> unresolvedPositions = new HashSet<>();
     /**
      * The number of characters that may still be substituted, so that many references to a long value can't exhaust the
      * memory.
      */
-    private long remaining = YamlText.MAX_BYTES;
+    private long remainingChars = YamlText.MAX_BYTES;
 
     /**
      * Creates the substitution for one device.
@@ -51,38 +51,38 @@ public final class DeviceValues {
     }
 
     /** Returns a microservice's entry with this device's values substituted. Missing values are reported. */
-    Node fill(Node service) {
+    Node substituteAll(Node service) {
         return YamlNodes.mapEntries(
                 service,
                 (key, value) ->
-                        Optional.of(FIXED.contains(key) ? value : YamlNodes.mapScalars(value, this::substitute)));
+                        Optional.of(LITERAL_KEYS.contains(key) ? value : YamlNodes.mapScalars(value, this::substitute)));
     }
 
     /** Returns the positions of unresolved references. Other faults at these positions are only consequences. */
-    Set<FilePosition> unfilled() {
-        return unfilled;
+    Set<FilePosition> unresolved() {
+        return unresolvedPositions;
     }
 
     /** Returns the positions of all references in the file's microservices. */
-    static Set<FilePosition> references(Node root) {
+    static Set<FilePosition> referencePositions(Node root) {
         // Substituting without any values leaves every reference unresolved, which records its position.
-        DeviceValues none = new DeviceValues(YamlNodes.emptyMapping(root), "", new Faults(""));
+        DeviceValues withoutValues = new DeviceValues(YamlNodes.emptyMapping(root), "", new Faults(""));
         YamlNodes.find(root, "microservices")
-                .ifPresent(services -> YamlNodes.entries(services).values().forEach(none::fill));
-        return none.unfilled;
+                .ifPresent(services -> YamlNodes.entries(services).values().forEach(withoutValues::substituteAll));
+        return withoutValues.unresolvedPositions;
     }
 
     /** Reports each secret that a microservice uses and the worker does not have. */
-    void requireSecrets(Node service, Set<String> secrets) {
+    void requireSecrets(Node service, Set<String> availableSecrets) {
         for (String key : Set.of("env", "readyMade")) {
             YamlNodes.find(service, key)
                     .ifPresent(node -> YamlNodes.mapScalars(node, scalar -> {
-                        SECRET.matcher(scalar.getValue())
+                        SECRET_REFERENCE.matcher(scalar.getValue())
                                 .results()
                                 .map(reference -> reference.group(1))
-                                .filter(name -> !secrets.contains(name))
+                                .filter(name -> !availableSecrets.contains(name))
                                 .forEach(name -> faults.error(
-                                        NodeFacts.at(scalar),
+                                        NodeInfo.positionOf(scalar),
                                         "'" + device + "' has no secret '" + name + "'",
                                         "write it to AION_HOME/secrets/" + name
                                                 + " there; a connected worker reports it within seconds"));
@@ -93,44 +93,44 @@ public final class DeviceValues {
 
     private ScalarNode substitute(ScalarNode scalar) {
         String text = scalar.getValue();
-        if (!text.contains(START)) {
+        if (!text.contains(REFERENCE_PREFIX)) {
             return scalar;
         }
-        if (REFERENCE.matcher(text).replaceAll("").contains(START)) {
-            return unfilled(scalar, "'" + START + "...' has no valid name", "as in: ${value:plc}");
+        if (REFERENCE.matcher(text).replaceAll("").contains(REFERENCE_PREFIX)) {
+            return unresolved(scalar, "'" + REFERENCE_PREFIX + "...' has no valid name", "as in: ${value:plc}");
         }
         Matcher reference = REFERENCE.matcher(text);
         if (reference.matches()) {
             // Use the value's own node, so that a number keeps its type and a fault points to the device's line.
-            return value(reference.group(1), scalar).orElse(scalar);
+            return lookUp(reference.group(1), scalar).orElse(scalar);
         }
         return YamlNodes.text(
-                reference.replaceAll(found -> Matcher.quoteReplacement(
-                        value(found.group(1), scalar).map(ScalarNode::getValue).orElse(found.group()))),
+                reference.replaceAll(match -> Matcher.quoteReplacement(
+                        lookUp(match.group(1), scalar).map(ScalarNode::getValue).orElse(match.group()))),
                 scalar);
     }
 
-    private Optional<ScalarNode> value(String name, ScalarNode use) {
+    private Optional<ScalarNode> lookUp(String name, ScalarNode reference) {
         if (!(YamlNodes.find(root, "devices", device, "values", name).orElse(null) instanceof ScalarNode value)) {
-            String entry = device.isEmpty() ? "its deviceName" : device;
-            unfilled(
-                    use,
+            String deviceKey = device.isEmpty() ? "its deviceName" : device;
+            unresolved(
+                    reference,
                     (device.isEmpty() ? "the master" : "'" + device + "'") + " has no value '" + name + "'",
-                    "add to 'devices': " + entry + ": {values: {" + name + ": ...}}");
+                    "add to 'devices': " + deviceKey + ": {values: {" + name + ": ...}}");
             return Optional.empty();
         }
-        remaining -= value.getValue().length();
-        if (remaining < 0) {
-            unfilled(use, "the values of '" + device + "' make its part too large", "use shorter ones");
+        remainingChars -= value.getValue().length();
+        if (remainingChars < 0) {
+            unresolved(reference, "the values of '" + device + "' make its part too large", "use shorter ones");
             return Optional.empty();
         }
         return Optional.of(value);
     }
 
     /** Reports a reference that can't be resolved, records its position, and returns the scalar unchanged. */
-    private ScalarNode unfilled(ScalarNode scalar, String message, String hint) {
-        unfilled.add(NodeFacts.at(scalar));
-        faults.error(NodeFacts.at(scalar), message, hint);
+    private ScalarNode unresolved(ScalarNode scalar, String message, String hint) {
+        unresolvedPositions.add(NodeInfo.positionOf(scalar));
+        faults.error(NodeInfo.positionOf(scalar), message, hint);
         return scalar;
     }
 }

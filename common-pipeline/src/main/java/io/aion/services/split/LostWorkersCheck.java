@@ -4,7 +4,7 @@ import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlNodes;
 import java.util.Collection;
 import java.util.List;
@@ -24,39 +24,39 @@ public final class LostWorkersCheck {
      * a pattern that matches no worker, or a likely misspelling of a worker that runs it now.
      *
      * @param content the new file in UTF-8
-     * @param running the file that each worker runs now, by the worker's name
+     * @param currentParts the file that each worker runs now, by the worker's name
      */
     public static List<Fault> errors(
-            byte[] content, String fileName, Collection<Worker> workers, Map<String, DevicePart> running) {
+            byte[] content, String fileName, Collection<Worker> workers, Map<String, DevicePart> currentParts) {
         Faults faults = new Faults(fileName);
-        if (!running.isEmpty()) {
-            YamlNodes.root(content).ifPresent(root -> {
+        if (!currentParts.isEmpty()) {
+            YamlNodes.parseRoot(content).ifPresent(root -> {
                 Placement placement = new Placement(root, workers);
-                placement.services().forEach((name, service) -> check(name, service, placement, running, faults));
+                placement.services().forEach((name, service) -> check(name, service, placement, currentParts, faults));
             });
         }
-        return faults.inOrder();
+        return faults.sorted();
     }
 
     private static void check(
-            String name, Node service, Placement placement, Map<String, DevicePart> running, Faults faults) {
-        List<String> names = List.of(name, YamlNodes.textAt(service, "renamedFrom"));
-        List<String> before = running.entrySet().stream()
-                .filter(part -> names.stream().anyMatch(part.getValue().file().microservices()::containsKey))
+            String name, Node service, Placement placement, Map<String, DevicePart> currentParts, Faults faults) {
+        List<String> currentAndFormerName = List.of(name, YamlNodes.textAt(service, "renamedFrom"));
+        List<String> oldDevices = currentParts.entrySet().stream()
+                .filter(part -> currentAndFormerName.stream().anyMatch(part.getValue().file().microservices()::containsKey))
                 .map(Map.Entry::getKey)
                 .toList();
         String target = YamlNodes.textAt(service, Placement.TARGET_NODE);
-        List<String> after = placement.devicesOf(name);
+        List<String> newDevices = placement.devicesOf(name);
         // A name that matches no worker places the microservice on the master.
-        boolean misspelt = after.contains(Placement.MASTER)
+        boolean isMisspelled = newDevices.contains(Placement.MASTER)
                 && !target.isEmpty()
                 && !target.equals(placement.masterName())
-                && Spelling.nearest(target, before).isPresent();
-        if (!before.isEmpty() && (after.isEmpty() || misspelt)) {
+                && Spelling.nearest(target, oldDevices).isPresent();
+        if (!oldDevices.isEmpty() && (newDevices.isEmpty() || isMisspelled)) {
             faults.error(
-                    NodeFacts.at(YamlNodes.find(service, Placement.TARGET_NODE).orElse(service)),
-                    "no worker matches '" + target + "', so this would end '" + name + "' on " + before.getFirst()
-                            + (before.size() > 1 ? " and " + (before.size() - 1) + " more" : ""),
+                    NodeInfo.positionOf(YamlNodes.find(service, Placement.TARGET_NODE).orElse(service)),
+                    "no worker matches '" + target + "', so this would end '" + name + "' on " + oldDevices.getFirst()
+                            + (oldDevices.size() > 1 ? " and " + (oldDevices.size() - 1) + " more" : ""),
                     "correct targetNode. If it is meant so, first apply the file without this microservice");
         }
     }

@@ -1,7 +1,7 @@
 package io.aion.services.split;
 
 import io.aion.services.Faults;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlNodes;
 import java.util.Set;
 import org.yaml.snakeyaml.nodes.Node;
@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.nodes.Node;
 final class OriginalWorkerCheck {
 
     /** The keys that are sent to such a worker. */
-    private static final Set<String> SUPPORTED = Set.of(
+    private static final Set<String> SUPPORTED_KEYS = Set.of(
             "command",
             "nextService",
             "scale",
@@ -40,14 +40,14 @@ final class OriginalWorkerCheck {
         String hint = "update that worker, or change targetNode";
         YamlNodes.entries(service).forEach((key, value) -> {
             if (key.equals("readyMade")) {
-                faults.error(NodeFacts.at(value), prefix + "has no ready-made microservices", hint);
-            } else if (!SUPPORTED.contains(key)) {
-                faults.warning(NodeFacts.at(value), prefix + "ignores '" + key + "'", hint);
+                faults.error(NodeInfo.positionOf(value), prefix + "has no ready-made microservices", hint);
+            } else if (!SUPPORTED_KEYS.contains(key)) {
+                faults.warning(NodeInfo.positionOf(value), prefix + "ignores '" + key + "'", hint);
             }
         });
         YamlNodes.mapScalars(service, scalar -> {
             if (scalar.getValue().contains("${secret:")) {
-                faults.error(NodeFacts.at(scalar), prefix + "has no secrets", hint);
+                faults.error(NodeInfo.positionOf(scalar), prefix + "has no secrets", hint);
             }
             return scalar;
         });

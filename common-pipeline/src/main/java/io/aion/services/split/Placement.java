@@ -6,7 +6,7 @@ import io.aion.services.Faults;
 import io.aion.services.FilePosition;
 import io.aion.services.Spelling;
 import io.aion.services.shape.TextRules;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlNodes;
 import java.util.Arrays;
 import java.util.Collection;
@@ -32,43 +32,43 @@ public final class Placement {
     static final String MASTER = "";
 
     static final String TARGET_NODE = "targetNode";
-    private static final String HOW_TO_JOIN = "aionctl device join CODE --manage";
+    private static final String JOIN_COMMAND = "aionctl device join CODE --manage";
 
     private final String masterName;
     private final Map<String, Node> services;
     private final Map<String, Worker> workers = new TreeMap<>();
-    private final Map<String, List<String>> devices = new LinkedHashMap<>();
-    private final Set<String> used = new HashSet<>();
+    private final Map<String, List<String>> devicesByService = new LinkedHashMap<>();
+    private final Set<String> usedDevices = new HashSet<>();
 
     /**
      * Computes the placement.
      *
-     * @param root the {@linkplain YamlNodes#merged merged} root of the file
+     * @param root the {@linkplain YamlNodes#resolveMerges merged} root of the file
      */
-    Placement(Node root, Collection<Worker> known) {
+    Placement(Node root, Collection<Worker> knownWorkers) {
         masterName = YamlNodes.textAt(root, "deviceName");
         services = YamlNodes.find(root, "microservices").map(YamlNodes::entries).orElse(Map.of());
-        known.stream().filter(worker -> !worker.removed()).forEach(worker -> workers.put(worker.name(), worker));
+        knownWorkers.stream().filter(worker -> !worker.removed()).forEach(worker -> workers.put(worker.name(), worker));
         // Keep a removed worker that the file still names. Otherwise its name would mean a cluster node, and the kanban
         // for that worker would be lost.
-        for (String target : targets()) {
-            if (matching(target, workers.values()).isEmpty()) {
-                matching(target, known).forEach(worker -> workers.put(worker.name(), worker));
+        for (String target : referencedNames()) {
+            if (matchingWorkers(target, workers.values()).isEmpty()) {
+                matchingWorkers(target, knownWorkers).forEach(worker -> workers.put(worker.name(), worker));
             }
         }
         services.forEach((name, service) -> {
-            String target = target(service);
-            List<String> found = matching(target, workers.values()).stream()
+            String target = targetNodeOf(service);
+            List<String> workerNames = matchingWorkers(target, workers.values()).stream()
                     .map(Worker::name)
                     .toList();
-            devices.put(name, found.isEmpty() && !isGroup(target) ? List.of(MASTER) : found);
+            devicesByService.put(name, workerNames.isEmpty() && !isGroup(target) ? List.of(MASTER) : workerNames);
         });
-        devices.values().forEach(used::addAll);
+        devicesByService.values().forEach(usedDevices::addAll);
     }
 
     /** Returns whether at least one microservice runs elsewhere than on the master. */
     boolean needsSplit() {
-        return devices.values().stream().anyMatch(hosts -> !hosts.contains(MASTER));
+        return devicesByService.values().stream().anyMatch(devices -> !devices.contains(MASTER));
     }
 
     /** Returns the master's {@code deviceName}, or an empty string if the file has none. */
@@ -86,64 +86,64 @@ public final class Placement {
         return services;
     }
 
-    boolean has(String service) {
-        return devices.containsKey(service);
+    boolean hasService(String service) {
+        return devicesByService.containsKey(service);
     }
 
     /** Returns the devices that run a microservice. The list is empty for an empty group or an unknown microservice. */
     List<String> devicesOf(String service) {
-        return devices.getOrDefault(service, List.of());
+        return devicesByService.getOrDefault(service, List.of());
     }
 
     /** Returns whether the file has a microservice for the worker. */
     boolean uses(String worker) {
-        return used.contains(worker);
+        return usedDevices.contains(worker);
     }
 
     /**
      * Reports each {@code targetNode} that probably does not mean what the user intends.
      *
-     * @param joined the names of all joined devices, including those that are not workers
+     * @param joinedDevices the names of all joined devices, including those that are not workers
      */
-    void check(Set<String> joined, Faults faults) {
+    void check(Set<String> joinedDevices, Faults faults) {
         services.forEach((name, service) -> YamlNodes.find(service, TARGET_NODE)
-                .filter(_ -> !target(service).isEmpty())
-                .ifPresent(node -> check(target(service), devicesOf(name), NodeFacts.at(node), joined, faults)));
+                .filter(_ -> !targetNodeOf(service).isEmpty())
+                .ifPresent(node -> check(targetNodeOf(service), devicesOf(name), NodeInfo.positionOf(node), joinedDevices, faults)));
     }
 
-    private void check(String target, List<String> hosts, FilePosition at, Set<String> joined, Faults faults) {
-        hosts.stream()
+    private void check(String target, List<String> devices, FilePosition position, Set<String> joinedDevices, Faults faults) {
+        devices.stream()
                 .filter(device -> workers.get(device) instanceof Worker worker && worker.removed())
                 .forEach(device -> faults.warning(
-                        at,
+                        position,
                         "the worker '" + device + "' was removed, so kanban for it wait",
                         "join it again, or change targetNode"));
-        if (hosts.isEmpty()) {
-            faults.warning(at, "no worker matches '" + target + "' yet", "on each worker: " + HOW_TO_JOIN);
+        if (devices.isEmpty()) {
+            faults.warning(position, "no worker matches '" + target + "' yet", "on each worker: " + JOIN_COMMAND);
         }
-        if (!hosts.contains(MASTER)) {
+        if (!devices.contains(MASTER)) {
             return;
         }
-        String hint = joined.contains(target)
+        String hint = joinedDevices.contains(target)
                 ? "it has joined; to make it a worker, run there: aionctl device allow "
                         + (masterName.isEmpty() ? "MASTER" : masterName)
                         + " --manage. If it does not know --manage, update its AION"
-                : Spelling.hint(target, workers.keySet(), "to make it one, run there: " + HOW_TO_JOIN);
+                : Spelling.hint(target, workers.keySet(), "to make it one, run there: " + JOIN_COMMAND);
         if (!TextRules.KUBERNETES_NAME.problem(target).isEmpty()) {
-            faults.error(at, "'" + target + "' is not a worker, and not " + TextRules.KUBERNETES_NAME.what(), hint);
-        } else if (!target.equals(masterName) && (joined.contains(target) || !workers.isEmpty())) {
-            faults.warning(at, "'" + target + "' is not a worker, so it means a node of the cluster", hint);
+            faults.error(position, "'" + target + "' is not a worker, and not " + TextRules.KUBERNETES_NAME.description(), hint);
+        } else if (!target.equals(masterName) && (joinedDevices.contains(target) || !workers.isEmpty())) {
+            faults.warning(position, "'" + target + "' is not a worker, so it means a node of the cluster", hint);
         }
     }
 
     /** Returns every {@code targetNode} and the {@code device} of every next service. */
-    private List<String> targets() {
+    private List<String> referencedNames() {
         return services.values().stream()
-                .<String>mapMulti((service, found) -> {
-                    found.accept(target(service));
+                .<String>mapMulti((service, sink) -> {
+                    sink.accept(targetNodeOf(service));
                     YamlNodes.find(service, "nextService").map(YamlNodes::entries).orElse(Map.of()).values().stream()
                             .flatMap(entry -> YamlNodes.items(entry).stream())
-                            .forEach(next -> found.accept(YamlNodes.textAt(next, "device")));
+                            .forEach(next -> sink.accept(YamlNodes.textAt(next, "device")));
                 })
                 .distinct()
                 .toList();
@@ -153,7 +153,7 @@ public final class Placement {
      * Returns the {@code targetNode}, or an empty string if it is absent or invalid. An invalid value is reported
      * later, when the master's microservices are validated.
      */
-    private static String target(Node service) {
+    private static String targetNodeOf(Node service) {
         String target = YamlNodes.textAt(service, TARGET_NODE);
         return TextRules.TARGET_NODE.problem(target).isEmpty() ? target : "";
     }
@@ -162,8 +162,8 @@ public final class Placement {
      * Returns the workers that a name or group selects. A worker that runs aion-core, AION's predecessor, must be named
      * explicitly.
      */
-    private static List<Worker> matching(String target, Collection<Worker> workers) {
-        Predicate<String> matches = isGroup(target) ? group(target).asMatchPredicate() : target::equals;
+    private static List<Worker> matchingWorkers(String target, Collection<Worker> workers) {
+        Predicate<String> matches = isGroup(target) ? groupPattern(target).asMatchPredicate() : target::equals;
         return workers.stream()
                 .filter(worker -> matches.test(worker.name()) && !(worker.runsOriginal() && isGroup(target)))
                 .toList();
@@ -173,7 +173,7 @@ public final class Placement {
      * Compiles a group such as {@code press-*} to a regular expression. Each literal piece between two wildcards
      * matches atomically at its first occurrence, so many wildcards cause no backtracking.
      */
-    static Pattern group(String target) {
+    static Pattern groupPattern(String target) {
         List<String> pieces =
                 Arrays.stream(target.split("\\*", -1)).map(Pattern::quote).toList();
         return Pattern.compile(pieces.getFirst()

@@ -3,7 +3,7 @@ package io.aion.services.split;
 import io.aion.catalog.ReadyMadeCatalog;
 import io.aion.catalog.Trait;
 import io.aion.services.Faults;
-import io.aion.services.check.ForeignFile;
+import io.aion.services.check.ForeignFileDetector;
 import io.aion.services.shape.TextRules;
 import io.aion.services.yaml.InvalidYamlException;
 import io.aion.services.yaml.Scalars;
@@ -23,7 +23,7 @@ public final class ServiceImages {
      * The image that runs all built-in connectors, and the microservices with {@code fromFolder}. The script
      * {@code scripts/images} builds this image.
      */
-    public static final String READY_MADE = "aion-ready-made";
+    public static final String READY_MADE_IMAGE = "aion-ready-made";
 
     private ServiceImages() {}
 
@@ -37,9 +37,9 @@ public final class ServiceImages {
     public static SortedSet<String> of(byte[] content) {
         Node root;
         try {
-            root = YamlNodes.merged(ForeignFile.document(content).root(), new Faults(""));
+            root = YamlNodes.resolveMerges(ForeignFileDetector.parseDocument(content).root(), new Faults(""));
         } catch (InvalidYamlException e) {
-            throw new IllegalArgumentException("line " + e.at().line() + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("line " + e.position().line() + ": " + e.getMessage(), e);
         }
         Map<String, Node> services = YamlNodes.entries(YamlNodes.find(root, "microservices")
                 .orElseThrow(() -> new IllegalArgumentException("it has no microservices")));
@@ -48,18 +48,18 @@ public final class ServiceImages {
             if (isRule(service)) {
                 return;
             }
-            boolean readyMade = YamlNodes.find(service, "readyMade").isPresent()
+            boolean isReadyMade = YamlNodes.find(service, "readyMade").isPresent()
                     && YamlNodes.find(service, "command")
                             .map(YamlNodes::items)
                             .orElse(List.of())
                             .isEmpty();
-            boolean fromFolder =
-                    Scalars.bool(YamlNodes.textAt(service, "fromFolder")).orElse(false);
+            boolean isFromFolder =
+                    Scalars.parseBoolean(YamlNodes.textAt(service, "fromFolder")).orElse(false);
             List<String> tags = tags(root, service);
             if (tags.isEmpty() || !TextRules.SERVICE_NAME.problem(name).isEmpty()) {
                 throw new IllegalArgumentException("the name or the tag of '" + name + "' is not valid for an image");
             }
-            tags.forEach(tag -> images.add((readyMade || fromFolder ? READY_MADE : name) + ":" + tag));
+            tags.forEach(tag -> images.add((isReadyMade || isFromFolder ? READY_MADE_IMAGE : name) + ":" + tag));
         });
         return images;
     }
@@ -68,7 +68,7 @@ public final class ServiceImages {
     private static boolean isRule(Node service) {
         return YamlNodes.find(service, "readyMade")
                 .filter(node -> YamlNodes.entries(node).keySet().stream()
-                        .anyMatch(kind -> ReadyMadeCatalog.has(kind, Trait.RULE)))
+                        .anyMatch(kind -> ReadyMadeCatalog.hasTrait(kind, Trait.RULE)))
                 .isPresent();
     }
 
@@ -78,10 +78,10 @@ public final class ServiceImages {
      */
     private static List<String> tags(Node root, Node service) {
         Optional<Node> devices = YamlNodes.find(root, "devices");
-        return Stream.concat(Stream.of(""), devices.stream().flatMap(all -> YamlNodes.entries(all).keySet().stream()))
-                .map(device -> YamlNodes.textAt(new DeviceValues(root, device, new Faults("")).fill(service), "tag"))
+        return Stream.concat(Stream.of(""), devices.stream().flatMap(section -> YamlNodes.entries(section).keySet().stream()))
+                .map(device -> YamlNodes.textAt(new DeviceValues(root, device, new Faults("")).substituteAll(service), "tag"))
                 .map(tag -> tag.isEmpty() ? "latest" : tag)
-                .filter(tag -> TextRules.TAG.problem(tag).isEmpty())
+                .filter(tag -> TextRules.IMAGE_TAG.problem(tag).isEmpty())
                 .toList();
     }
 }

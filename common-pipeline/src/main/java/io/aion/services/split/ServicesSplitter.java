@@ -10,7 +10,7 @@ import io.aion.services.FilePosition;
 import io.aion.services.ParsedServices;
 import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
-import io.aion.services.check.CycleCheck;
+import io.aion.services.check.LoopCheck;
 import io.aion.services.check.EdgeChecks;
 import io.aion.services.check.ServicesCheck;
 import io.aion.services.check.ServicesDraft;
@@ -47,15 +47,15 @@ import org.yaml.snakeyaml.nodes.Node;
  */
 public final class ServicesSplitter {
 
-    private static final String SERVICES = "microservices";
-    private static final String DEVICES = "devices";
+    private static final String MICROSERVICES_KEY = "microservices";
+    private static final String DEVICES_KEY = "devices";
 
     /** The checks for faults that no single part reveals, such as a misspelled name or a loop across devices. */
-    private static final List<ServicesCheck> ACROSS_DEVICES = List.of(new EdgeChecks(), new CycleCheck());
+    private static final List<ServicesCheck> CROSS_DEVICE_CHECKS = List.of(new EdgeChecks(), new LoopCheck());
 
     private final String fileName;
     /** Whether AION has accepted this file before, so that it is validated more leniently. */
-    private final boolean accepted;
+    private final boolean wasAccepted;
 
     private final YamlDocument document;
     private final Faults fileFaults;
@@ -63,86 +63,86 @@ public final class ServicesSplitter {
     private final Placement placement;
     private final DeviceLinks links;
     /** The version ID of each program folder that workers fetch from the master, from {@link ProgramPins}. */
-    private final Map<String, String> pins;
+    private final Map<String, String> programVersions;
 
     private final List<Fault> allFaults = new ArrayList<>();
 
     /**
      * The microservices of one device before validation.
      *
-     * @param unfilled the positions of unresolved values
+     * @param unresolvedPositions the positions of unresolved values
      */
-    private record Draft(Node services, Faults faults, Set<FilePosition> unfilled) {}
+    private record Draft(Node services, Faults faults, Set<FilePosition> unresolvedPositions) {}
 
     private ServicesSplitter(
             YamlDocument document,
             String fileName,
-            boolean accepted,
+            boolean wasAccepted,
             Collection<Worker> workers,
-            Map<String, String> pins) {
-        this.accepted = accepted;
+            Map<String, String> programVersions) {
+        this.wasAccepted = wasAccepted;
         this.fileName = fileName;
-        this.pins = pins;
+        this.programVersions = programVersions;
         this.document = document;
         fileFaults = new Faults(fileName);
-        root = YamlNodes.merged(document.root(), fileFaults);
+        root = YamlNodes.resolveMerges(document.root(), fileFaults);
         placement = new Placement(root, workers);
         links = new DeviceLinks(root, placement);
     }
 
     /**
-     * Splits a new file. If no microservice runs on a worker, the master's part is the result of {@code unsplit}.
+     * Splits a new file. If no microservice runs on a worker, the master's part is the result of {@code unsplitParser}.
      *
      * @param content the file in UTF-8
      * @param fileName the name to use in messages
-     * @param joined the names of all joined devices, for hints about those that are not workers
-     * @param unsplit parses the file for a single device
+     * @param joinedDevices the names of all joined devices, for hints about those that are not workers
+     * @param unsplitParser parses the file for a single device
      */
     public static SplitFile split(
             byte[] content,
             String fileName,
             Collection<Worker> workers,
-            Set<String> joined,
-            Supplier<ParsedServices> unsplit) {
-        return split(content, fileName, false, workers, joined, unsplit);
+            Set<String> joinedDevices,
+            Supplier<ParsedServices> unsplitParser) {
+        return split(content, fileName, false, workers, joinedDevices, unsplitParser);
     }
 
     /** Splits a file that AION has accepted before; see {@link ServicesParser#parseAccepted}. */
     public static SplitFile splitAccepted(
-            byte[] content, String fileName, Collection<Worker> workers, Set<String> joined) {
-        return split(content, fileName, true, workers, joined, () -> ServicesParser.parseAccepted(content, fileName));
+            byte[] content, String fileName, Collection<Worker> workers, Set<String> joinedDevices) {
+        return split(content, fileName, true, workers, joinedDevices, () -> ServicesParser.parseAccepted(content, fileName));
     }
 
     private static SplitFile split(
             byte[] content,
             String fileName,
-            boolean accepted,
+            boolean wasAccepted,
             Collection<Worker> workers,
-            Set<String> joined,
-            Supplier<ParsedServices> unsplit) {
+            Set<String> joinedDevices,
+            Supplier<ParsedServices> unsplitParser) {
         Optional<YamlDocument> document =
-                workers.isEmpty() && !hasTargetNode(content) ? Optional.empty() : read(content);
+                workers.isEmpty() && !mentionsTargetNode(content) ? Optional.empty() : tryRead(content);
         if (document.isEmpty()) {
-            ParsedServices parsed = unsplit.get();
+            ParsedServices parsed = unsplitParser.get();
             return new SplitFile(parsed.file(), Optional.empty(), Map.of(), parsed.faults());
         }
-        return new ServicesSplitter(document.get(), fileName, accepted, workers, ProgramPins.read(content))
-                .split(joined, unsplit);
+        return new ServicesSplitter(document.get(), fileName, wasAccepted, workers, ProgramPins.read(content))
+                .split(joinedDevices, unsplitParser);
     }
 
     /**
      * Returns whether a file is valid YAML that mentions {@code targetNode}, and so may be for several devices. Only a
      * master, which knows its workers, can validate such a file.
      */
-    public static boolean namesNodes(byte[] content) {
-        return hasTargetNode(content) && read(content).isPresent();
+    public static boolean mayBeMultiDevice(byte[] content) {
+        return mentionsTargetNode(content) && tryRead(content).isPresent();
     }
 
-    private static boolean hasTargetNode(byte[] content) {
+    private static boolean mentionsTargetNode(byte[] content) {
         return new String(content, StandardCharsets.UTF_8).contains(Placement.TARGET_NODE);
     }
 
-    private static Optional<YamlDocument> read(byte[] content) {
+    private static Optional<YamlDocument> tryRead(byte[] content) {
         try {
             return YamlReader.read(content);
         } catch (InvalidYamlException e) {
@@ -150,55 +150,55 @@ public final class ServicesSplitter {
         }
     }
 
-    private SplitFile split(Set<String> joined, Supplier<ParsedServices> unsplit) {
-        placement.check(joined, fileFaults);
+    private SplitFile split(Set<String> joinedDevices, Supplier<ParsedServices> unsplitParser) {
+        placement.check(joinedDevices, fileFaults);
         if (placement.needsSplit() && IndentationCheck.report(document, ServicesKeys.FILE, fileFaults)) {
-            return SplitFile.invalid(fileFaults.inOrder());
+            return SplitFile.invalid(fileFaults.sorted());
         }
-        allFaults.addAll(fileFaults.inOrder());
+        allFaults.addAll(fileFaults.sorted());
         // Build all drafts first, because the section 'devices' of one part also depends on the edges of other parts.
         Map<String, Draft> drafts = new LinkedHashMap<>();
-        placement.workers().keySet().forEach(worker -> drafts.put(worker, draft(worker)));
-        Optional<String> ownText = Optional.empty();
-        Optional<ServicesFile> own;
-        Draft master = placement.needsSplit() ? draft(MASTER) : null;
-        if (master != null) {
-            checkWhole();
-            DevicePart part = part(YamlNodes.with(root, DEVICES, links.devicesOfMaster()), master, "", Map.of());
+        placement.workers().keySet().forEach(worker -> drafts.put(worker, buildDraft(worker)));
+        Optional<String> masterText = Optional.empty();
+        Optional<ServicesFile> masterFile;
+        Draft masterDraft = placement.needsSplit() ? buildDraft(MASTER) : null;
+        if (masterDraft != null) {
+            checkWholeFile();
+            DevicePart part = buildPart(YamlNodes.with(root, DEVICES_KEY, links.devicesOfMaster()), masterDraft, "", Map.of());
             allFaults.addAll(part.errors());
-            own = Optional.of(part.file());
-            ownText = Optional.of(part.text());
+            masterFile = Optional.of(part.file());
+            masterText = Optional.of(part.text());
         } else {
-            ParsedServices parsed = unsplit.get();
+            ParsedServices parsed = unsplitParser.get();
             allFaults.addAll(parsed.faults());
-            own = parsed.file();
+            masterFile = parsed.file();
         }
         // Decide this before the workers' parts are built. An error in a worker's part invalidates only that part.
-        boolean invalid = allFaults.stream().anyMatch(ServicesSplitter::isError);
+        boolean isInvalid = allFaults.stream().anyMatch(ServicesSplitter::isError);
         Map<String, DevicePart> parts = new LinkedHashMap<>();
         drafts.forEach((name, draft) -> {
             if (placement.workers().get(name) instanceof Worker worker) {
-                DevicePart part = part(
-                        head(worker), draft, DevicePart.header(worker.master().name()), pins);
+                DevicePart part = buildPart(
+                        buildSkeleton(worker), draft, DevicePart.header(worker.master().name()), programVersions);
                 parts.put(name, part);
                 // The master no longer trusts a removed worker, so the errors in its part are not reported.
                 allFaults.addAll(worker.removed() ? List.of() : part.errors());
             }
         });
-        return invalid ? SplitFile.invalid(faults()) : new SplitFile(own, ownText, parts, faults());
+        return isInvalid ? SplitFile.invalid(distinctFaults()) : new SplitFile(masterFile, masterText, parts, distinctFaults());
     }
 
     /** Selects the microservices of one device, substitutes its values and resolves their edges. */
-    private Draft draft(String device) {
+    private Draft buildDraft(String device) {
         Faults faults = new Faults(fileName);
         DeviceValues values = new DeviceValues(root, device.equals(MASTER) ? placement.masterName() : device, faults);
         Worker worker = placement.workers().get(device);
-        Node all = YamlNodes.find(root, SERVICES).orElse(YamlNodes.emptyMapping(root));
-        Node services = YamlNodes.mapEntries(all, (name, entry) -> {
+        Node allServices = YamlNodes.find(root, MICROSERVICES_KEY).orElse(YamlNodes.emptyMapping(root));
+        Node services = YamlNodes.mapEntries(allServices, (name, entry) -> {
             if (!placement.devicesOf(name).contains(device)) {
                 return Optional.empty();
             }
-            Node service = links.route(values.fill(entry), device, faults);
+            Node service = links.resolveEdges(values.substituteAll(entry), device, faults);
             if (worker == null) {
                 return Optional.of(service);
             }
@@ -210,30 +210,30 @@ public final class ServicesSplitter {
             }
             return Optional.of(YamlNodes.without(service, Placement.TARGET_NODE));
         });
-        return new Draft(services, faults, values.unfilled());
+        return new Draft(services, faults, values.unresolved());
     }
 
     /** Returns a worker's part without its microservices. */
-    private Node head(Worker worker) {
-        Node head = YamlNodes.with(YamlNodes.emptyMapping(root), "deviceName", YamlNodes.text(worker.name(), root));
+    private Node buildSkeleton(Worker worker) {
+        Node skeleton = YamlNodes.with(YamlNodes.emptyMapping(root), "deviceName", YamlNodes.text(worker.name(), root));
         for (String key : List.of("debug", "timeZone", "aionArchives")) {
             Optional<Node> value = YamlNodes.find(root, key);
             if (value.isPresent()) {
-                head = YamlNodes.with(head, key, value.get());
+                skeleton = YamlNodes.with(skeleton, key, value.get());
             }
         }
-        return YamlNodes.with(head, DEVICES, links.devicesOf(worker));
+        return YamlNodes.with(skeleton, DEVICES_KEY, links.devicesOf(worker));
     }
 
     /** Builds a part and validates it as its device will. Its warnings are added to those of the whole file. */
-    private DevicePart part(Node head, Draft draft, String header, Map<String, String> programs) {
-        Node part = YamlNodes.with(head, SERVICES, draft.services());
-        List<Fault> faults = new ArrayList<>(draft.faults().inOrder());
+    private DevicePart buildPart(Node skeleton, Draft draft, String header, Map<String, String> versions) {
+        Node part = YamlNodes.with(skeleton, MICROSERVICES_KEY, draft.services());
+        List<Fault> faults = new ArrayList<>(draft.faults().sorted());
         ServicesFile file =
-                check(part, ServicesParser.CHECKS, draft.unfilled(), faults).withPrograms(programs);
+                check(part, ServicesParser.CHECKS, draft.unresolvedPositions(), faults).withPrograms(versions);
         String text = faults.stream().anyMatch(ServicesSplitter::isError)
                 ? ""
-                : header + YamlNodes.write(part) + ProgramPins.lines(file.programs());
+                : header + YamlNodes.write(part) + ProgramPins.format(file.programs());
         if (text.getBytes(StandardCharsets.UTF_8).length > YamlText.MAX_BYTES) {
             String message = "the part of '" + file.deviceName() + "' has more than " + YamlText.MAX_BYTES + " bytes";
             faults.add(new Fault(Severity.ERROR, fileName, 1, 1, message, "give it fewer microservices"));
@@ -247,44 +247,44 @@ public final class ServicesSplitter {
      * Validates the file as if one device ran everything. Only errors count, since warnings would refer to that
      * imaginary device.
      */
-    private void checkWhole() {
-        Node devices = YamlNodes.find(root, DEVICES).orElse(YamlNodes.emptyMapping(root));
+    private void checkWholeFile() {
+        Node devices = YamlNodes.find(root, DEVICES_KEY).orElse(YamlNodes.emptyMapping(root));
         for (String worker : placement.workers().keySet()) {
             if (YamlNodes.find(devices, worker).isEmpty()) {
                 devices = YamlNodes.with(devices, worker, YamlNodes.emptyMapping(root));
             }
         }
         Node services = YamlNodes.mapEntries(
-                YamlNodes.find(root, SERVICES).orElseThrow(),
+                YamlNodes.find(root, MICROSERVICES_KEY).orElseThrow(),
                 (_, service) -> Optional.of(YamlNodes.without(service, Placement.TARGET_NODE)));
         List<Fault> faults = new ArrayList<>();
         check(
-                YamlNodes.with(YamlNodes.with(root, DEVICES, devices), SERVICES, services),
-                ACROSS_DEVICES,
-                DeviceValues.references(root),
+                YamlNodes.with(YamlNodes.with(root, DEVICES_KEY, devices), MICROSERVICES_KEY, services),
+                CROSS_DEVICE_CHECKS,
+                DeviceValues.referencePositions(root),
                 faults);
         faults.stream().filter(ServicesSplitter::isError).forEach(allFaults::add);
         // The parts no longer contain `values`, so check those here.
-        YamlNodes.find(root, DEVICES).ifPresent(entry -> {
-            Node alone = YamlNodes.with(YamlNodes.emptyMapping(root), DEVICES, entry);
-            check(alone, List.of(), Set.of(), allFaults);
+        YamlNodes.find(root, DEVICES_KEY).ifPresent(entry -> {
+            Node devicesOnly = YamlNodes.with(YamlNodes.emptyMapping(root), DEVICES_KEY, entry);
+            check(devicesOnly, List.of(), Set.of(), allFaults);
         });
     }
 
     /**
      * Parses and validates a node as a file.
      *
-     * @param skipped the positions whose faults are ignored
+     * @param ignoredPositions the positions whose faults are ignored
      */
-    private ServicesFile check(Node file, List<ServicesCheck> checks, Set<FilePosition> skipped, List<Fault> into) {
-        Faults faults = new Faults(fileName, accepted);
-        Optional<ServicesDraft> draft = ServicesParser.fields(
-                        new YamlDocument(file, document.lines(), document.lonely()), faults)
-                .map(fields -> new ServicesDraft(ModelBuilder.file(fields), fields));
-        draft.ifPresent(read -> checks.forEach(check -> check.check(read, faults)));
-        faults.inOrder().stream()
-                .filter(fault -> !skipped.contains(new FilePosition(fault.line(), fault.column())))
-                .forEach(into::add);
+    private ServicesFile check(Node file, List<ServicesCheck> checks, Set<FilePosition> ignoredPositions, List<Fault> faultSink) {
+        Faults faults = new Faults(fileName, wasAccepted);
+        Optional<ServicesDraft> draft = ServicesParser.readFields(
+                        new YamlDocument(file, document.lines(), document.unusedAnchors()), faults)
+                .map(fields -> new ServicesDraft(ModelBuilder.build(fields), fields));
+        draft.ifPresent(parsed -> checks.forEach(check -> check.check(parsed, faults)));
+        faults.sorted().stream()
+                .filter(fault -> !ignoredPositions.contains(new FilePosition(fault.line(), fault.column())))
+                .forEach(faultSink::add);
         return draft.map(ServicesDraft::file).orElse(ServicesFile.empty());
     }
 
@@ -292,7 +292,7 @@ public final class ServicesSplitter {
      * Returns the faults in file order and without duplicates. A microservice that runs on several workers has its
      * faults in each of their parts.
      */
-    private List<Fault> faults() {
+    private List<Fault> distinctFaults() {
         Set<List<Object>> seen = new HashSet<>();
         return allFaults.stream()
                 .filter(fault -> seen.add(List.of(fault.line(), fault.column(), fault.message())))

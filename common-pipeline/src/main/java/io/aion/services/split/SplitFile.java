@@ -13,16 +13,16 @@ import java.util.Optional;
 /**
  * A {@code services.yml} split into parts for the master and for the devices that it manages, its workers.
  *
- * @param own the master's part; empty if it or the whole file has errors
- * @param ownText the master's part as YAML; empty if the file was not split
- * @param workers each worker's part by name, which may have its own errors; empty if {@code own} is empty
+ * @param masterFile the master's part; empty if it or the whole file has errors
+ * @param masterText the master's part as YAML; empty if the file was not split
+ * @param workerParts each worker's part by name, which may have its own errors; empty if {@code masterFile} is empty
  * @param faults the errors and warnings of the whole file and all parts, sorted by line
  */
 public record SplitFile(
-        Optional<ServicesFile> own, Optional<String> ownText, Map<String, DevicePart> workers, List<Fault> faults) {
+        Optional<ServicesFile> masterFile, Optional<String> masterText, Map<String, DevicePart> workerParts, List<Fault> faults) {
 
     public SplitFile {
-        workers = OrderedMaps.copy(workers);
+        workerParts = OrderedMaps.copy(workerParts);
         faults = List.copyOf(faults);
     }
 
@@ -35,8 +35,8 @@ public record SplitFile(
      * Returns a copy whose master part also knows the renames of the previous file. A return to a former name then
      * counts as a rename.
      */
-    public SplitFile following(ServicesFile before) {
-        return new SplitFile(own.map(file -> file.following(before)), ownText, workers, faults);
+    public SplitFile withRenamesFrom(ServicesFile before) {
+        return new SplitFile(masterFile.map(file -> file.withRenamesOf(before)), masterText, workerParts, faults);
     }
 
     /**
@@ -44,15 +44,15 @@ public record SplitFile(
      * first worker's definition is used.
      */
     public ServicesFile overview() {
-        ServicesFile master = own.orElse(ServicesFile.empty());
-        Map<String, Microservice> all = new LinkedHashMap<>(master.microservices());
-        workers.values().forEach(part -> part.file().microservices().forEach(all::putIfAbsent));
+        ServicesFile master = masterFile.orElse(ServicesFile.empty());
+        Map<String, Microservice> allServices = new LinkedHashMap<>(master.microservices());
+        workerParts.values().forEach(part -> part.file().microservices().forEach(allServices::putIfAbsent));
         return new ServicesFile(
                 master.deviceName(),
                 master.debug(),
                 master.timeZone(),
                 master.devices(),
-                all,
+                allServices,
                 Map.of(),
                 "",
                 master.trouble(),

@@ -44,13 +44,13 @@ public record Worker(String name, String publicKey, MasterAddress master, Set<St
     /**
      * Creates a worker that runs aion-core.
      *
-     * @param master the name by which it knows the master
+     * @param masterName the name by which it knows the master
      * @return the worker, or empty if the name is invalid
      */
-    public static Optional<Worker> ofOriginal(String name, String master) {
+    public static Optional<Worker> ofOriginal(String name, String masterName) {
         // aion-core workers always connect to this host.
         MasterAddress address =
-                new MasterAddress(master, "aion-servicebroker.master.svc.cluster.local", Device.AION_PORT);
+                new MasterAddress(masterName, "aion-servicebroker.master.svc.cluster.local", Device.DEFAULT_AION_PORT);
         return TextRules.DEVICE_NAME.problem(name).isEmpty()
                 ? Optional.of(new Worker(name, "", address, Set.of(), false))
                 : Optional.empty();

@@ -5,18 +5,18 @@ import io.aion.services.FilePosition;
 /** Thrown when a text is invalid or unsupported YAML. The parsers convert it to a fault. */
 public final class InvalidYamlException extends RuntimeException {
 
-    private final transient FilePosition at;
+    private final transient FilePosition position;
     private final String hint;
 
-    public InvalidYamlException(FilePosition at, String message, String hint) {
+    public InvalidYamlException(FilePosition position, String message, String hint) {
         // Without a stack trace, because the error is in the user's file.
         super(message, null, false, false);
-        this.at = at;
+        this.position = position;
         this.hint = hint;
     }
 
-    public FilePosition at() {
-        return at;
+    public FilePosition position() {
+        return position;
     }
 
     public String hint() {

@@ -16,19 +16,19 @@ public final class LimitedParser implements Parser {
 
     /** The maximum nesting depth. Valid files have about 8 levels. */
     static final int MAX_DEPTH = 30;
-    /** Allows a few aliases in each of a few hundred microservices. {@link Aliases} limits their expansion. */
+    /** Allows a few aliases in each of a few hundred microservices. {@link AliasCheck} limits their expansion. */
     static final int MAX_ALIASES = 1_000;
 
     private final Parser parser;
     private int depth;
-    private int aliases;
+    private int aliasCount;
 
     LimitedParser(Parser parser) {
         this.parser = parser;
     }
 
     /** Converts SnakeYAML's zero-based mark to a one-based position. */
-    public static FilePosition at(Mark mark) {
+    public static FilePosition positionOf(Mark mark) {
         return new FilePosition(mark.getLine() + 1, mark.getColumn() + 1);
     }
 
@@ -45,19 +45,19 @@ public final class LimitedParser implements Parser {
     @Override
     public Event getEvent() {
         Event event = parser.getEvent();
-        FilePosition at = at(event.getStartMark());
+        FilePosition position = positionOf(event.getStartMark());
         switch (event) {
             case CollectionStartEvent start -> {
-                refuseTag(start.getTag(), at);
+                rejectTag(start.getTag(), position);
                 if (++depth > MAX_DEPTH) {
-                    throw new InvalidYamlException(at, "nested deeper than " + MAX_DEPTH + " levels", "");
+                    throw new InvalidYamlException(position, "nested deeper than " + MAX_DEPTH + " levels", "");
                 }
             }
-            case ScalarEvent scalar -> refuseTag(scalar.getTag(), at);
+            case ScalarEvent scalar -> rejectTag(scalar.getTag(), position);
             case AliasEvent alias -> {
-                if (++aliases > MAX_ALIASES) {
+                if (++aliasCount > MAX_ALIASES) {
                     throw new InvalidYamlException(
-                            at,
+                            position,
                             "more than " + MAX_ALIASES + " aliases (*" + alias.getAnchor() + ")",
                             "write the values out");
                 }
@@ -71,16 +71,16 @@ public final class LimitedParser implements Parser {
         return event;
     }
 
-    private static void refuseTag(@org.jspecify.annotations.Nullable String tag, FilePosition at) {
+    private static void rejectTag(@org.jspecify.annotations.Nullable String tag, FilePosition position) {
         if (tag != null && tag.startsWith("!")) {
             // Don't show the tag. It is most likely an unquoted value that starts with '!', and may be a secret.
             throw new InvalidYamlException(
-                    at,
+                    position,
                     "a word after '!' is a tag, which is not supported",
                     "a text that begins with '!' needs quotes");
         }
         if (tag != null) {
-            throw new InvalidYamlException(at, "the tag " + tag + " is not supported", "remove it");
+            throw new InvalidYamlException(position, "the tag " + tag + " is not supported", "remove it");
         }
     }
 }

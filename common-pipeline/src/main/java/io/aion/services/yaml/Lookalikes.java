@@ -19,7 +19,7 @@ public final class Lookalikes {
     private static final int FULL_WIDTH_OFFSET = 0xFEE0;
 
     /** Maps typographic quotes, dashes, colons and commas to ASCII. Each key lists all variants of one character. */
-    private static final Map<String, String> OTHERS = Map.of(
+    private static final Map<String, String> PUNCTUATION = Map.of(
             "\u201C\u201D\u201E\u201F\u00AB\u00BB", "\"",
             "\u2018\u2019\u201A\u201B", "'",
             "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\u2022", "-",
@@ -48,7 +48,7 @@ public final class Lookalikes {
             // need.
             case Character.FORMAT -> character == 0x200C || character == 0x200D ? Optional.empty() : Optional.of("");
             default ->
-                OTHERS.entrySet().stream()
+                PUNCTUATION.entrySet().stream()
                         .filter(entry -> entry.getKey().indexOf(character) >= 0)
                         .map(Map.Entry::getValue)
                         .findFirst();
@@ -56,7 +56,7 @@ public final class Lookalikes {
     }
 
     /** Returns an unusual space or invisible character at either end of a text. YAML trims only plain spaces. */
-    public static OptionalInt outerBlank(String text) {
+    public static OptionalInt findOuterBlank(String text) {
         return text.isEmpty()
                 ? OptionalInt.empty()
                 : IntStream.of(text.codePointAt(0), text.codePointBefore(text.length()))
@@ -65,14 +65,14 @@ public final class Lookalikes {
     }
 
     /** Returns the opening quote if the text is enclosed in typographic quotes. */
-    public static OptionalInt quote(String text) {
+    public static OptionalInt findOpeningQuote(String text) {
         return !text.isEmpty() && isQuote(text.codePointAt(0)) && isQuote(text.codePointBefore(text.length()))
                 ? OptionalInt.of(text.codePointAt(0))
                 : OptionalInt.empty();
     }
 
     /** Returns the first comma lookalike in a text. */
-    public static OptionalInt comma(String text) {
+    public static OptionalInt findComma(String text) {
         return text.codePoints()
                 .filter(character -> asciiFor(character).filter(","::equals).isPresent())
                 .findFirst();
@@ -102,17 +102,17 @@ public final class Lookalikes {
         if (codePoint == ' ') {
             return "space";
         }
-        boolean visible = codePoint > ' '
+        boolean isVisible = codePoint > ' '
                 && Character.isDefined(codePoint)
                 && !Character.isISOControl(codePoint)
                 && !Character.isSpaceChar(codePoint)
                 && Character.getType(codePoint) != Character.FORMAT
                 && Character.getType(codePoint) != Character.NON_SPACING_MARK;
-        String shown = visible
+        String symbol = isVisible
                 ? "'" + Character.toString(codePoint) + "'"
                 : String.format(java.util.Locale.ROOT, "U+%04X", codePoint);
-        boolean named = !Character.isISOControl(codePoint)
-                && (!visible || asciiFor(codePoint).isPresent());
-        return named ? shown + " (" + name(codePoint) + ")" : shown;
+        boolean needsName = !Character.isISOControl(codePoint)
+                && (!isVisible || asciiFor(codePoint).isPresent());
+        return needsName ? symbol + " (" + name(codePoint) + ")" : symbol;
     }
 }

@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 public final class MappingEntries {
 
     /** One entry, with the position of its key. */
-    public record Entry(String key, FilePosition at, Node value) {}
+    public record Entry(String key, FilePosition position, Node value) {}
 
     private final Faults faults;
 
@@ -26,19 +26,19 @@ public final class MappingEntries {
     }
 
     /** Returns the mapping's own entries in order, followed by the merged ones. The first of duplicate keys wins. */
-    public List<Entry> of(MappingNode mapping) {
+    public List<Entry> read(MappingNode mapping) {
         Map<String, Entry> entries = new LinkedHashMap<>();
         List<Node> merges = new ArrayList<>();
         for (NodeTuple tuple : mapping.getValue()) {
-            FilePosition at = LimitedParser.at(tuple.getKeyNode().getStartMark());
+            FilePosition position = LimitedParser.positionOf(tuple.getKeyNode().getStartMark());
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                faults.error(at, "a key must be a text, not " + NodeFacts.kind(tuple.getKeyNode()));
+                faults.error(position, "a key must be a text, not " + NodeInfo.describeKind(tuple.getKeyNode()));
             } else if (key.getTag().equals(Tag.MERGE)) {
                 merges.add(tuple.getValueNode());
             } else {
-                Entry first = entries.putIfAbsent(key.getValue(), new Entry(key.getValue(), at, tuple.getValueNode()));
+                Entry first = entries.putIfAbsent(key.getValue(), new Entry(key.getValue(), position, tuple.getValueNode()));
                 if (first != null) {
-                    reportDuplicate(first, at, tuple.getValueNode());
+                    reportDuplicate(first, position, tuple.getValueNode());
                 }
             }
         }
@@ -47,26 +47,26 @@ public final class MappingEntries {
     }
 
     /** Reports a duplicate key, as a warning if both values are equal and as an error otherwise. */
-    private void reportDuplicate(Entry first, FilePosition at, Node second) {
-        int line = first.at().line();
-        if (SameContent.equal(first.value(), second)) {
+    private void reportDuplicate(Entry first, FilePosition position, Node second) {
+        int line = first.position().line();
+        if (NodeEquality.equal(first.value(), second)) {
             faults.warning(
-                    at,
+                    position,
                     "'" + first.key() + "' is given twice with the same content, first in line " + line,
                     "remove one of them");
         } else {
             faults.error(
-                    at, "'" + first.key() + "' is given twice, first in line " + line, "rename or remove one of them");
+                    position, "'" + first.key() + "' is given twice, first in line " + line, "rename or remove one of them");
         }
     }
 
     /** Adds the merged entries. The mapping's own entries take precedence, followed by earlier merges. */
     private void merge(Node node, Map<String, Entry> entries) {
-        FilePosition at = LimitedParser.at(node.getStartMark());
+        FilePosition position = LimitedParser.positionOf(node.getStartMark());
         switch (node) {
-            case MappingNode mapping -> of(mapping).forEach(entry -> entries.putIfAbsent(entry.key(), entry));
-            case SequenceNode list -> list.getValue().forEach(each -> merge(each, entries));
-            default -> faults.error(at, "'<<' needs a mapping, but has " + NodeFacts.kind(node));
+            case MappingNode mapping -> read(mapping).forEach(entry -> entries.putIfAbsent(entry.key(), entry));
+            case SequenceNode list -> list.getValue().forEach(item -> merge(item, entries));
+            default -> faults.error(position, "'<<' needs a mapping, but has " + NodeInfo.describeKind(node));
         }
     }
 }

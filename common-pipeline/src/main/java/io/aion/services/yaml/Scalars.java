@@ -15,7 +15,7 @@ public final class Scalars {
     private static final Pattern FLOAT = Pattern.compile("[-+]?[0-9]+(\\.[0-9]*)?([eE][-+]?[0-9]{1,2})?");
 
     /**
-     * The format that {@link #milliseconds} accepts, in lower case: a number and a unit, which may be spelled out, as
+     * The format that {@link #parseMillis} accepts, in lower case: a number and a unit, which may be spelled out, as
      * in {@code 5 minutes}.
      */
     public static final Pattern DURATION = Pattern.compile(
@@ -23,7 +23,7 @@ public final class Scalars {
 
     private Scalars() {}
 
-    public static Optional<Boolean> bool(String text) {
+    public static Optional<Boolean> parseBoolean(String text) {
         return switch (text) {
             case "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON", "y", "Y" -> Optional.of(true);
             case "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF", "n", "N" -> Optional.of(false);
@@ -37,7 +37,7 @@ public final class Scalars {
     }
 
     /** Parses an integer. Like aion-core, it also accepts {@code 1_000}, {@code 0x1F}, {@code 1e3} and {@code 2.0}. */
-    public static OptionalLong integer(String text) {
+    public static OptionalLong parseInteger(String text) {
         String digits = text.replace("_", "").toLowerCase(Locale.ROOT);
         boolean negative = digits.startsWith("-");
         String unsigned = negative || digits.startsWith("+") ? digits.substring(1) : digits;
@@ -64,12 +64,12 @@ public final class Scalars {
     }
 
     /** Parses a duration such as {@code 60s} or {@code 1.5 min}. */
-    public static OptionalLong milliseconds(String text) {
+    public static OptionalLong parseMillis(String text) {
         Matcher duration = DURATION.matcher(text.toLowerCase(Locale.ROOT));
         if (!duration.matches()) {
             return OptionalLong.empty();
         }
-        long unit = switch (duration.group(2)) {
+        long unitMillis = switch (duration.group(2)) {
             case "ms" -> 1;
             case "s" -> 1_000;
             case "m" -> 60_000;
@@ -77,7 +77,7 @@ public final class Scalars {
             default -> 86_400_000;
         };
         return OptionalLong.of(new BigDecimal(duration.group(1))
-                .multiply(BigDecimal.valueOf(unit))
+                .multiply(BigDecimal.valueOf(unitMillis))
                 .longValue());
     }
 

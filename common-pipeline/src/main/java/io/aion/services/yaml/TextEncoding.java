@@ -25,11 +25,11 @@ public final class TextEncoding {
             return StandardCharsets.UTF_8;
         }
         // An ASCII character is the bytes 00 xx in big-endian UTF-16, and xx 00 in little-endian.
-        int first = unit(content, 0);
-        if (first == BOM || (first != 0 && first < 0x80 && isLatin(content, 0))) {
+        int firstUnit = codeUnitAt(content, 0);
+        if (firstUnit == BOM || (firstUnit != 0 && firstUnit < 0x80 && hasZeroHighBytes(content, 0))) {
             return StandardCharsets.UTF_16BE;
         }
-        if (first == BOM_REVERSED || (first != 0 && (first & 0x80FF) == 0 && isLatin(content, 1))) {
+        if (firstUnit == BOM_REVERSED || (firstUnit != 0 && (firstUnit & 0x80FF) == 0 && hasZeroHighBytes(content, 1))) {
             return StandardCharsets.UTF_16LE;
         }
         return StandardCharsets.UTF_8;
@@ -59,8 +59,8 @@ public final class TextEncoding {
     }
 
     /** Reads two bytes as a big-endian UTF-16 code unit. */
-    private static int unit(byte[] content, int at) {
-        return (content[at] & 0xFF) << 8 | (content[at + 1] & 0xFF);
+    private static int codeUnitAt(byte[] content, int index) {
+        return (content[index] & 0xFF) << 8 | (content[index + 1] & 0xFF);
     }
 
     /**
@@ -69,7 +69,7 @@ public final class TextEncoding {
      *
      * @param from the index of the first high byte
      */
-    private static boolean isLatin(byte[] content, int from) {
+    private static boolean hasZeroHighBytes(byte[] content, int from) {
         int zeros = 0;
         for (int i = from; i < content.length; i += 2) {
             zeros += content[i] == 0 ? 1 : 0;

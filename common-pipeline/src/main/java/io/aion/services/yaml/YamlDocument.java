@@ -9,13 +9,13 @@ import org.yaml.snakeyaml.nodes.Node;
  *
  * @param root the root node
  * @param lines the lines of the source text
- * @param lonely the scalars with an anchor ({@code &name}) that no alias uses; the author may have meant it as part of
+ * @param unusedAnchors the scalars with an anchor ({@code &name}) that no alias uses; the author may have meant it as part of
  *     the value
  */
-public record YamlDocument(Node root, String[] lines, Set<Node> lonely) {
+public record YamlDocument(Node root, String[] lines, Set<Node> unusedAnchors) {
 
     /** The maximum length that {@link #restOfLine} returns. A whole file may be on one line. */
-    private static final int MAX_REST = 200;
+    private static final int MAX_REST_LENGTH = 200;
 
     /**
      * Returns up to 200 characters of the line after a position. Returns an empty text for a line of more than 2,000
@@ -23,10 +23,10 @@ public record YamlDocument(Node root, String[] lines, Set<Node> lonely) {
      */
     public String restOfLine(Mark mark) {
         String line = mark.getLine() < lines.length ? lines[mark.getLine()] : "";
-        if (line.length() > 10 * MAX_REST || mark.getColumn() > line.codePointCount(0, line.length())) {
+        if (line.length() > 10 * MAX_REST_LENGTH || mark.getColumn() > line.codePointCount(0, line.length())) {
             return "";
         }
         String rest = line.substring(line.offsetByCodePoints(0, mark.getColumn()));
-        return rest.substring(0, Math.min(MAX_REST, rest.length()));
+        return rest.substring(0, Math.min(MAX_REST_LENGTH, rest.length()));
     }
 }

@@ -49,30 +49,30 @@ public final class YamlNodes {
     private YamlNodes() {}
 
     /** Returns a copy with all {@code <<} merges resolved. The other methods expect such a copy. */
-    public static Node merged(Node node, Faults faults) {
+    public static Node resolveMerges(Node node, Faults faults) {
         return switch (node) {
             case MappingNode mapping ->
                 mapping(
                         node,
                         new MappingEntries(faults)
-                                .of(mapping).stream()
+                                .read(mapping).stream()
                                         .map(entry -> new NodeTuple(
-                                                text(entry.key(), mark(entry.at())), merged(entry.value(), faults)))
+                                                text(entry.key(), mark(entry.position())), resolveMerges(entry.value(), faults)))
                                         .toList());
             case SequenceNode list ->
                 list(
                         list,
                         list.getValue().stream()
-                                .map(item -> merged(item, faults))
+                                .map(item -> resolveMerges(item, faults))
                                 .toList());
             default -> node;
         };
     }
 
     /** Returns the root of a file with its merges resolved, or empty if the file is empty or not valid YAML. */
-    public static Optional<Node> root(byte[] content) {
+    public static Optional<Node> parseRoot(byte[] content) {
         try {
-            return YamlReader.read(content).map(document -> merged(document.root(), new Faults("")));
+            return YamlReader.read(content).map(document -> resolveMerges(document.root(), new Faults("")));
         } catch (InvalidYamlException e) {
             return Optional.empty();
         }
@@ -94,7 +94,7 @@ public final class YamlNodes {
                     .map(NodeTuple::getValueNode)
                     .findFirst());
         }
-        return found.filter(value -> !NodeFacts.isNull(value));
+        return found.filter(value -> !NodeInfo.isNull(value));
     }
 
     /** Returns the scalar at a path of keys, or an empty string. */
@@ -111,24 +111,24 @@ public final class YamlNodes {
      * mapping, and any other node is returned unchanged.
      */
     public static Node with(Node mapping, String key, Node value) {
-        if (!(mapping instanceof MappingNode) && !NodeFacts.isNull(mapping)) {
+        if (!(mapping instanceof MappingNode) && !NodeInfo.isNull(mapping)) {
             return mapping;
         }
-        Map<String, NodeTuple> all = new LinkedHashMap<>();
-        tuples(mapping).forEach(tuple -> all.put(key(tuple), tuple));
-        all.compute(key, (_, old) -> new NodeTuple(old == null ? text(key, value) : old.getKeyNode(), value));
-        return mapping(mapping, all.values());
+        Map<String, NodeTuple> tuplesByKey = new LinkedHashMap<>();
+        tuples(mapping).forEach(tuple -> tuplesByKey.put(key(tuple), tuple));
+        tuplesByKey.compute(key, (_, old) -> new NodeTuple(old == null ? text(key, value) : old.getKeyNode(), value));
+        return mapping(mapping, tuplesByKey.values());
     }
 
     /** Returns a copy of a mapping with each value transformed. An empty result removes the entry. */
-    public static Node mapEntries(Node node, BiFunction<String, Node, Optional<Node>> change) {
+    public static Node mapEntries(Node node, BiFunction<String, Node, Optional<Node>> mapper) {
         if (!(node instanceof MappingNode)) {
             return node;
         }
         return mapping(
                 node,
                 tuples(node).stream()
-                        .flatMap(tuple -> change
+                        .flatMap(tuple -> mapper
                                 .apply(key(tuple), tuple.getValueNode())
                                 .map(value -> new NodeTuple(tuple.getKeyNode(), value))
                                 .stream())
@@ -140,16 +140,16 @@ public final class YamlNodes {
     }
 
     /** Returns a copy with all scalar values transformed recursively. Keys are unchanged. */
-    public static Node mapScalars(Node node, UnaryOperator<ScalarNode> change) {
+    public static Node mapScalars(Node node, UnaryOperator<ScalarNode> mapper) {
         return switch (node) {
-            case ScalarNode scalar -> change.apply(scalar);
+            case ScalarNode scalar -> mapper.apply(scalar);
             case SequenceNode list ->
                 list(
                         list,
                         list.getValue().stream()
-                                .map(item -> mapScalars(item, change))
+                                .map(item -> mapScalars(item, mapper))
                                 .toList());
-            default -> mapEntries(node, (_, value) -> Optional.of(mapScalars(value, change)));
+            default -> mapEntries(node, (_, value) -> Optional.of(mapScalars(value, mapper)));
         };
     }
 
@@ -198,12 +198,12 @@ public final class YamlNodes {
         switch (node) {
             case ScalarNode scalar -> {
                 // A scalar may be written without quotes only if it would be read back with the same type.
-                boolean plain =
+                boolean canBePlain =
                         RESOLVER.resolve(NodeId.scalar, scalar.getValue(), true).equals(scalar.getTag());
                 emitter.emit(new ScalarEvent(
                         null,
                         null,
-                        new ImplicitTuple(plain, true),
+                        new ImplicitTuple(canBePlain, true),
                         scalar.getValue(),
                         null,
                         null,

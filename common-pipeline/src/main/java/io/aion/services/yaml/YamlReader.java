@@ -50,7 +50,7 @@ public final class YamlReader {
         try {
             return parse(text);
         } catch (InvalidYamlException e) {
-            throw SyntaxCause.explain(e, text, YamlReader::parse);
+            throw SyntaxErrorCause.explain(e, text, YamlReader::parse);
         }
     }
 
@@ -68,33 +68,33 @@ public final class YamlReader {
             }
             Node root = composer.getNode();
             while (composer.checkNode()) {
-                FilePosition second = LimitedParser.at(parser.peekEvent().getStartMark());
+                FilePosition extraDocumentStart = LimitedParser.positionOf(parser.peekEvent().getStartMark());
                 // Many users end a file with '---', which starts an empty second document.
-                if (!NodeFacts.isNull(composer.getNode())) {
+                if (!NodeInfo.isNull(composer.getNode())) {
                     throw new InvalidYamlException(
-                            second,
+                            extraDocumentStart,
                             "a second document begins here, but a file may have only one",
                             "remove the line '---'");
                 }
             }
-            return Optional.of(new YamlDocument(root, YamlText.lines(text), Aliases.check(root)));
+            return Optional.of(new YamlDocument(root, YamlText.lines(text), AliasCheck.check(root)));
         } catch (MarkedYAMLException e) {
             throw translate(e);
         } catch (YAMLException e) {
-            throw new InvalidYamlException(position(parser), "not YAML: " + e.getMessage(), "");
+            throw new InvalidYamlException(currentPosition(parser), "not YAML: " + e.getMessage(), "");
         }
     }
 
     /** Converts an exception without using its full message, which quotes the file and could reveal a password. */
     private static InvalidYamlException translate(MarkedYAMLException e) {
         // Prefer the position of the problem, and then that of the construct that was being parsed.
-        FilePosition at = e.getProblemMark() != null
-                ? LimitedParser.at(e.getProblemMark())
-                : e.getContextMark() != null ? LimitedParser.at(e.getContextMark()) : FilePosition.START;
+        FilePosition position = e.getProblemMark() != null
+                ? LimitedParser.positionOf(e.getProblemMark())
+                : e.getContextMark() != null ? LimitedParser.positionOf(e.getContextMark()) : FilePosition.START;
         String problem = e.getProblem() == null ? "cannot be read" : e.getProblem();
         String context = e.getContext() == null ? "" : e.getContext();
         return new InvalidYamlException(
-                at,
+                position,
                 "not YAML: "
                         // Remove SnakeYAML's own advice about tabs, and the name of an undefined alias, which may be a
                         // secret.
@@ -113,11 +113,11 @@ public final class YamlReader {
                 .orElse("");
     }
 
-    private static FilePosition position(Parser parser) {
+    private static FilePosition currentPosition(Parser parser) {
         try {
             return parser.checkEvent(Event.ID.StreamEnd)
                     ? FilePosition.START
-                    : LimitedParser.at(parser.peekEvent().getStartMark());
+                    : LimitedParser.positionOf(parser.peekEvent().getStartMark());
         } catch (YAMLException e) {
             return FilePosition.START;
         }

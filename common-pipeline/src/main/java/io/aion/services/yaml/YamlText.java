@@ -32,8 +32,8 @@ public final class YamlText {
      * @throws InvalidYamlException if the file is too large, is not valid text, or has a character that YAML does not
      *     allow
      */
-    public static String decode(byte[] file) {
-        byte[] content = file.length > MAX_BYTES ? file : TextEncoding.toUtf8(file);
+    public static String decode(byte[] fileBytes) {
+        byte[] content = fileBytes.length > MAX_BYTES ? fileBytes : TextEncoding.toUtf8(fileBytes);
         if (content.length > MAX_BYTES) {
             throw new InvalidYamlException(
                     FilePosition.START,

@@ -45,7 +45,7 @@ class MovedEdgesTest {
         ab bc c xy yz z  | abc b c xyz y z  | b | SPILLED | [] [b]
         ab bc c          | ac bc c          | b | SPILLED | at once
         """.lines().map(line -> line.split(" *\\| ", -1)).forEach(row -> assertThat(MovedEdges.of(
-                                file(row[0]), file(row[1]), Map.of(row[2], MovedEdges.Backlog.valueOf(row[3])))
+                                file(row[0]), file(row[1]), Map.of(row[2], MovedEdges.BacklogReason.valueOf(row[3])))
                         .map(moved -> moved.sources() + " " + moved.bypassed().keySet())
                         .orElse("at once"))
                 .as(String.join(" | ", row))
@@ -78,7 +78,7 @@ class MovedEdgesTest {
 
     private static void check(String before, String after, String expected) {
         assertThat(MovedEdges.of(file(before), file(after))
-                        .map(moved -> moved.sources() + " " + moved.between())
+                        .map(moved -> moved.sources() + " " + moved.intermediates())
                         .or(() -> MovedEdges.ofInsertions(file(before), file(after))
                                 .map(steps -> "room after " + steps.senders()))
                         .orElse("at once"))

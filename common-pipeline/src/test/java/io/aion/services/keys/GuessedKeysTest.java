@@ -62,7 +62,7 @@ class GuessedKeysTest {
 
         assertThat(ServicesParser.parseAccepted(content, "services.yml").file()).isPresent();
         assertThat(ServicesSplitter.splitAccepted(content, "services.yml", workers, Set.of())
-                        .own())
+                        .masterFile())
                 .isPresent();
     }
 

@@ -11,7 +11,7 @@ import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
 import io.aion.services.ParsedServices;
 import io.aion.services.change.Change;
-import io.aion.services.change.Changes;
+import io.aion.services.change.ServicesDiff;
 import io.aion.services.parser.ServicesParser;
 import io.aion.services.schema.ServicesSchema;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class ReadyMadeTest {
             assertThat(folders.filter(folder -> Files.exists(folder.resolve("settings.json")))
                             .map(folder -> folder.getFileName().toString())
                             .sorted())
-                    .containsExactlyElementsOf(ReadyMadeCatalog.programs());
+                    .containsExactlyElementsOf(ReadyMadeCatalog.programNames());
         }
     }
 
@@ -48,7 +48,7 @@ class ReadyMadeTest {
             assertThat(parse(file).faults()).isEmpty();
             assertThat(editors.validate(file, InputFormat.YAML)).isEmpty();
             Schema own = SCHEMAS.getSchema(ReadyMadeCatalog.class.getResourceAsStream(name + "/settings.json"));
-            assertThat(own.validate(service(file).readyMade().orElseThrow().json(Map.of()), InputFormat.JSON))
+            assertThat(own.validate(service(file).readyMade().orElseThrow().toJson(Map.of()), InputFormat.JSON))
                     // A secret is filled in at the start, and only then has to match its pattern.
                     .filteredOn(error -> !error.getInstanceNode().toString().contains("${secret:"))
                     .isEmpty();
@@ -60,7 +60,7 @@ class ReadyMadeTest {
     @Test
     void aLengthOfTimeTakesAUnitAndTheProgramGetsTheNumber() throws IOException {
         String file = file("s7: {host: plc, every: 1.5s, maxAge: 2m, read: {a: MW0}, write: {a: MW0}}");
-        assertThat(service(file).readyMade().orElseThrow().json(Map.of()))
+        assertThat(service(file).readyMade().orElseThrow().toJson(Map.of()))
                 .contains("\"every\":1500,", "\"maxAge\":120,");
         assertThat(SCHEMAS.getSchema(ServicesSchema.json()).validate(file, InputFormat.YAML))
                 .isEmpty();
@@ -184,7 +184,7 @@ class ReadyMadeTest {
                 .contains("without a user")
                 .doesNotContain("sesame");
         String before = file("sql: {url: 'mariadb://db/a', table: t, password: sesame}");
-        List<Change> changes = Changes.between(
+        List<Change> changes = ServicesDiff.between(
                 parse(before).file().orElseThrow(),
                 parse(before.replace("sesame", "simsim").replace("t,", "u,"))
                         .file()

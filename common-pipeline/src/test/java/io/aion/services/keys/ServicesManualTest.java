@@ -57,7 +57,7 @@ class ServicesManualTest {
     }
 
     private static void settings(Path page, Key key) throws IOException {
-        if ((key.shape() instanceof ListOf list ? list.item() : key.shape()) instanceof Group group) {
+        if ((key.shape() instanceof ListOf list ? list.itemShape() : key.shape()) instanceof Group group) {
             Generated.part(page, group.title(), table(group));
             for (Key inner : group.keys()) {
                 settings(page, inner);
@@ -87,7 +87,7 @@ class ServicesManualTest {
             String said = blocks.group(2) == null ? "" : blocks.group(2);
             tests.add(dynamicTest(page + " " + yaml.lines().limit(3).toList(), () -> {
                 SplitFile parsed = OfflineFile.read(yaml.getBytes(StandardCharsets.UTF_8), "services.yml", Set.of())
-                        .split();
+                        .splitFile();
                 assertThat(String.join(
                                 "\n",
                                 parsed.faults().stream().map(Fault::toString).toList()))
@@ -107,7 +107,7 @@ class ServicesManualTest {
                     .append(" | ")
                     .append(key.defaultText())
                     .append(" | ")
-                    .append(key.meaning())
+                    .append(key.description())
                     .append(" |\n");
         }
         return table.toString();
@@ -119,29 +119,29 @@ class ServicesManualTest {
             case WholeNumber whole ->
                 whole.min() + " to " + whole.max() + (whole.unitMillis() > 0 ? ", or with a unit" : "");
             // The page says once what a name is made of.
-            case Text text -> text.rule().what().replaceFirst(" made of .*", "");
+            case Text text -> text.rule().description().replaceFirst(" made of .*", "");
             case Choice choice -> "`" + String.join("`, `", choice.words()) + "`";
             case Shape.Scalar any -> any.describe();
             case ListOf list
-            when list.item() instanceof Group group ->
+            when list.itemShape() instanceof Group group ->
                 group.title().startsWith("'")
                         ? "list of entries, see below"
                         : "list of " + group.title().replaceFirst("an? ", "") + "s";
             case ListOf list -> "list of texts";
             case MapOf map
-            when map.value() instanceof Group group && map.orText() != null ->
+            when map.valueShape() instanceof Group group && map.textAlternative() != null ->
                 "name -> {"
                         + String.join(
                                 ", ",
                                 group.keys().stream()
                                         .map(key -> "`" + key.name() + "`")
                                         .toList())
-                        + "}, or " + what(map.orText());
+                        + "}, or " + what(map.textAlternative());
             case MapOf map
-            when map.value() instanceof Group group ->
+            when map.valueShape() instanceof Group group ->
                 "name -> " + group.title().replaceFirst("an? ", "");
             case MapOf map ->
-                "name -> " + what(map.value()) + (map.orText() == null ? "" : ", or " + what(map.orText()));
+                "name -> " + what(map.valueShape()) + (map.textAlternative() == null ? "" : ", or " + what(map.textAlternative()));
             case Group group
             when group == ReadyMadeKeys.GROUP -> "see [ready-made microservices](../ready-made/README.md)";
             case Group group -> "see " + group.title();

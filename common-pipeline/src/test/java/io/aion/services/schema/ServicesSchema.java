@@ -46,9 +46,9 @@ public final class ServicesSchema {
     /** A microservice and the groups below it, in which a device's value may stand for any single value. */
     private static final Set<Group> WITH_VALUES = Set.of(
             MicroserviceKeys.MICROSERVICE,
-            MicroserviceKeys.PORTS,
+            MicroserviceKeys.PORT_ENTRY,
             MicroserviceKeys.RESOURCES,
-            MicroserviceKeys.AMOUNTS,
+            MicroserviceKeys.RESOURCE_AMOUNTS,
             MicroserviceKeys.PERSONAL_DATA);
     /** YAML 1.2, which editors speak, reads {@code yes} as a text. */
     private static final List<String> BOOLEANS = List.of(
@@ -96,16 +96,16 @@ public final class ServicesSchema {
         json.writeObjectPropertyStart("properties");
         for (Key key : group.keys()) {
             json.writeObjectPropertyStart(key.name());
-            json.writeStringProperty("description", key.meaning() + " (" + key.defaultText() + ")");
+            json.writeStringProperty("description", key.description() + " (" + key.defaultText() + ")");
             defaultOf(key);
-            value(key.shape(), key.required(), withValues && !DeviceValues.FIXED.contains(key.name()));
+            value(key.shape(), key.required(), withValues && !DeviceValues.LITERAL_KEYS.contains(key.name()));
             json.writeEndObject();
         }
         json.writeEndObject();
-        if (group.others() instanceof Key others) {
+        if (group.patternKey() instanceof Key others) {
             json.writeObjectPropertyStart("patternProperties");
             json.writeObjectPropertyStart("^" + others.name() + "$");
-            json.writeStringProperty("description", others.meaning());
+            json.writeStringProperty("description", others.description());
             value(others.shape(), false, withValues);
             json.writeEndObject();
             json.writeEndObject();
@@ -165,23 +165,23 @@ public final class ServicesSchema {
                                 : List.of("string", "number", "boolean"));
             case ListOf list -> {
                 types(List.of("array", "null"));
-                json.writeNumberProperty("maxItems", list.max());
+                json.writeNumberProperty("maxItems", list.maxEntries());
                 json.writeObjectPropertyStart("items");
-                value(list.item(), true, withValues);
+                value(list.itemShape(), true, withValues);
                 json.writeEndObject();
             }
             case MapOf map -> {
-                Text text = map.orText();
+                Text text = map.textAlternative();
                 types(text == null ? List.of("object", "null") : List.of("object", "string", "null"));
                 if (text != null) {
                     pattern(text.rule());
                 }
-                json.writeNumberProperty("maxProperties", map.max());
+                json.writeNumberProperty("maxProperties", map.maxEntries());
                 json.writeObjectPropertyStart("propertyNames");
-                pattern(map.names());
+                pattern(map.nameRule());
                 json.writeEndObject();
                 json.writeObjectPropertyStart("additionalProperties");
-                value(map.value(), false, withValues);
+                value(map.valueShape(), false, withValues);
                 json.writeEndObject();
             }
             case Group group
@@ -194,7 +194,7 @@ public final class ServicesSchema {
         json.writeArrayPropertyStart("enum");
         for (String word : choice.words()) {
             json.writeString(word);
-            Scalars.integer(word).ifPresent(json::writeNumber);
+            Scalars.parseInteger(word).ifPresent(json::writeNumber);
         }
         json.writeNull();
         json.writeEndArray();
@@ -220,7 +220,7 @@ public final class ServicesSchema {
             case Bool bool ->
                 json.writeBooleanProperty("default", key.defaultText().equals("yes"));
             case WholeNumber whole ->
-                Scalars.integer(key.defaultText()).ifPresent(value -> json.writeNumberProperty("default", value));
+                Scalars.parseInteger(key.defaultText()).ifPresent(value -> json.writeNumberProperty("default", value));
             case Choice choice -> json.writeStringProperty("default", key.defaultText());
             default -> {}
         }

@@ -57,7 +57,7 @@ class ServicesSplitterTest {
         SplitFile split = split(FILE, PLANT);
 
         assertThat(split.faults()).isEmpty();
-        assertThat(split.own().orElseThrow().microservices()).containsOnlyKeys("orders", "recorder");
+        assertThat(split.masterFile().orElseThrow().microservices()).containsOnlyKeys("orders", "recorder");
         assertThat(part(split, "press-1").text()).isEqualTo("""
                 # This file comes from the master: hq
                 # Change services.yml there. The master replaces what is changed here.
@@ -89,7 +89,7 @@ class ServicesSplitterTest {
 
     @Test
     void aKanbanGoesToEveryWorkerOfAGroupUnlessOneIsNamed() {
-        ServicesFile own = split(FILE, PLANT).own().orElseThrow();
+        ServicesFile own = split(FILE, PLANT).masterFile().orElseThrow();
 
         var next = own.microservice("orders").orElseThrow().nextService();
         assertThat(next.get("default")).extracting(Next::device).containsExactly("press-1", "press-2");
@@ -106,7 +106,7 @@ class ServicesSplitterTest {
                 .isNotEqualTo(part(before, "press-2").text());
         assertThat(part(after, "press-1").text())
                 .isEqualTo(part(before, "press-1").text());
-        assertThat(after.ownText()).isEqualTo(before.ownText());
+        assertThat(after.masterText()).isEqualTo(before.masterText());
     }
 
     @Test
@@ -165,7 +165,7 @@ class ServicesSplitterTest {
                   g: {targetNode: Pack_2}
                 """, PLANT);
 
-        assertThat(split.own()).isEmpty();
+        assertThat(split.masterFile()).isEmpty();
         assertThat(errors(split))
                 .satisfiesExactly(
                         error -> assertThat(error).startsWith("2: a loop without a way out: a -> b -> a"),
@@ -200,7 +200,7 @@ class ServicesSplitterTest {
 
         assertThat(split(file, List.of()))
                 .isEqualTo(new SplitFile(parse(file).file(), Optional.empty(), Map.of(), List.of()));
-        assertThat(split(file, PLANT).own()).isEqualTo(parse(file).file());
+        assertThat(split(file, PLANT).masterFile()).isEqualTo(parse(file).file());
         assertThat(split(file, PLANT).faults()).extracting(Fault::hint).containsExactly("did you mean press-1?");
         assertThat(split(file.replace("pres-1", "old-1"), List.of()).faults())
                 .singleElement()
@@ -212,9 +212,9 @@ class ServicesSplitterTest {
         String file = "microservices:\n  a: {nextService: {default: [{name: b}]}}\n  b: {targetNode: press-*}\n";
         Worker removed = worker("press-2").asRemoved();
 
-        assertThat(split(file, List.of(worker("press-1"), removed)).workers()).containsOnlyKeys("press-1");
+        assertThat(split(file, List.of(worker("press-1"), removed)).workerParts()).containsOnlyKeys("press-1");
         SplitFile last = split(file, List.of(removed));
-        assertThat(last.own().orElseThrow().devices()).containsOnlyKeys("press-2");
+        assertThat(last.masterFile().orElseThrow().devices()).containsOnlyKeys("press-2");
         assertThat(last.faults())
                 .extracting(Fault::message)
                 .containsExactly("the worker 'press-2' was removed, so kanban for it wait");
@@ -262,7 +262,7 @@ class ServicesSplitterTest {
     }
 
     private static DevicePart part(SplitFile split, String worker) {
-        return Objects.requireNonNull(split.workers().get(worker), split.faults()::toString);
+        return Objects.requireNonNull(split.workerParts().get(worker), split.faults()::toString);
     }
 
     private static List<String> errors(SplitFile split) {

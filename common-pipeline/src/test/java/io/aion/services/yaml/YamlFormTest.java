@@ -6,7 +6,7 @@ import io.aion.services.Fault;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Group;
-import io.aion.services.shape.YamlForm;
+import io.aion.services.shape.ConfigFileParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class YamlFormTest {
     }
 
     private static List<Fault> read(String text) {
-        return YamlForm.read(text.getBytes(StandardCharsets.UTF_8), "f", FILE, (fields, faults) -> {})
+        return ConfigFileParser.parse(text.getBytes(StandardCharsets.UTF_8), "f", FILE, (fields, faults) -> {})
                 .faults();
     }
 }

@@ -72,7 +72,7 @@ public final class ProgramStore {
     public Optional<ProgramManifest> manifest(String id) throws IOException {
         try {
             byte[] text = Files.readAllBytes(manifestFile(id));
-            return ContentHash.of(text).equals(id) ? Optional.of(ProgramManifest.read(text)) : Optional.empty();
+            return ContentHash.of(text).equals(id) ? Optional.of(ProgramManifest.parse(text)) : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -89,7 +89,7 @@ public final class ProgramStore {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
         Path entry = manifestFile(manifest.id());
-        Files.write(partial(entry), manifest.text());
+        Files.write(partial(entry), manifest.toBytes());
         complete(entry);
     }
 

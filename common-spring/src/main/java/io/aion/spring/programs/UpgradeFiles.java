@@ -34,7 +34,7 @@ public final class UpgradeFiles {
      */
     public boolean isPending(ServicesFile part) {
         List<String> running = lines("running");
-        return !running.isEmpty() && !running.getFirst().equals(part.aionId().orElse("installed"));
+        return !running.isEmpty() && !running.getFirst().equals(part.releaseId().orElse("installed"));
     }
 
     /**

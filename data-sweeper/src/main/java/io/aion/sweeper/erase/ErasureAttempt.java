@@ -99,7 +99,7 @@ final class ErasureAttempt {
             List<String> folders = file.microservice(span.service())
                     .flatMap(Microservice::personalData)
                     .map(PersonalData::folders)
-                    .orElse(PersonalData.ALL);
+                    .orElse(PersonalData.ALL_FOLDERS);
             files.eraseFolders(
                     span.service(),
                     folders,

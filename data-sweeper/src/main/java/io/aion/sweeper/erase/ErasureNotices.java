@@ -202,7 +202,7 @@ public final class ErasureNotices implements AutoCloseable {
      * under every device, because the routes may have changed since it was sent.
      */
     static Map<String, List<Ref>> byDevice(ServicesFile file, List<Item> kanban) {
-        Set<String> all = InstanceRoutes.of(file).devices();
+        Set<String> all = InstanceRoutes.of(file).otherDevices();
         return kanban.stream()
                 .flatMap(one -> (one.toDevice().isEmpty() ? all : Set.of(one.toDevice()))
                         .stream().map(device -> Map.entry(device, one.ref())))

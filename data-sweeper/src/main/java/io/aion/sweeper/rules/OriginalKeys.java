@@ -1,12 +1,12 @@
 package io.aion.sweeper.rules;
 
-import static io.aion.services.shape.Values.integer;
-import static io.aion.services.shape.Values.list;
-import static io.aion.services.shape.Values.text;
+import static io.aion.services.shape.FieldValues.integer;
+import static io.aion.services.shape.FieldValues.list;
+import static io.aion.services.shape.FieldValues.text;
 
 import io.aion.services.Faults;
 import io.aion.services.TextRule;
-import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Choice;
@@ -14,7 +14,7 @@ import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
-import io.aion.services.shape.Values;
+import io.aion.services.shape.FieldValues;
 import io.aion.services.yaml.TextEncoding;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -150,8 +150,8 @@ final class OriginalKeys {
     }
 
     static void check(Fields file, Faults faults) {
-        List<Fields> targets = Values.groups(file, TARGETS);
-        if (!targets.isEmpty() && !Values.has(file, "database") && !file.bad().contains("database")) {
+        List<Fields> targets = FieldValues.groups(file, TARGETS);
+        if (!targets.isEmpty() && !FieldValues.has(file, "database") && !file.bad().contains("database")) {
             faults.warning(
                     targets.getFirst().at(),
                     "the original data-sweeper keeps the files that its database names, but this file has no 'database': AION deletes them too",
@@ -166,7 +166,7 @@ final class OriginalKeys {
 
     /** Converts {@code ignoreMicroservices} to rules that protect files from all other rules. */
     static List<SweepRule> exceptions(Fields file) {
-        return Values.groups(file, IGNORED).stream()
+        return FieldValues.groups(file, IGNORED).stream()
                 .flatMap(OriginalKeys::exception)
                 .toList();
     }
@@ -194,7 +194,7 @@ final class OriginalKeys {
     /** Converts {@code sweepTargets} to deletion rules. */
     static List<SweepRule> targets(Fields file, Duration grace) {
         SweepSchedule schedule = schedule(file);
-        return Values.groups(file, TARGETS).stream()
+        return FieldValues.groups(file, TARGETS).stream()
                 .map(target -> new SweepRule(
                         "line " + target.at().line() + ": "
                                 + text(target, "name").orElse(""),
@@ -214,12 +214,12 @@ final class OriginalKeys {
     }
 
     private static SweepSchedule schedule(Fields file) {
-        List<Fields> settings = Values.groups(file, SETTINGS);
+        List<Fields> settings = FieldValues.groups(file, SETTINGS);
         if (settings.isEmpty()) {
             return new SweepSchedule.Daily(MIDNIGHT);
         }
         Fields when = settings.getFirst();
-        boolean hasInterval = Values.has(when, "sweepCheckInterval") && !Values.has(when, "sweepCheckAlarm");
+        boolean hasInterval = FieldValues.has(when, "sweepCheckInterval") && !FieldValues.has(when, "sweepCheckAlarm");
         if (text(when, "sweepStartType")
                 .orElse(hasInterval ? "interval" : "alarm")
                 .equals("interval")) {

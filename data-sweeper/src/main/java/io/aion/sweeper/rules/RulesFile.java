@@ -1,17 +1,17 @@
 package io.aion.sweeper.rules;
 
-import static io.aion.services.shape.Values.flag;
-import static io.aion.services.shape.Values.groups;
-import static io.aion.services.shape.Values.has;
-import static io.aion.services.shape.Values.integer;
-import static io.aion.services.shape.Values.text;
+import static io.aion.services.shape.FieldValues.flag;
+import static io.aion.services.shape.FieldValues.groups;
+import static io.aion.services.shape.FieldValues.has;
+import static io.aion.services.shape.FieldValues.integer;
+import static io.aion.services.shape.FieldValues.text;
 
 import io.aion.services.Amounts;
 import io.aion.services.Fault;
 import io.aion.services.Faults;
 import io.aion.services.TextRule;
 import io.aion.services.TimeSpans;
-import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Bool;
@@ -19,7 +19,7 @@ import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
-import io.aion.services.shape.YamlForm;
+import io.aion.services.shape.ConfigFileParser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class RulesFile {
      */
     private static final List<String> NARROWING_KEYS = List.of("folder", "service", "pattern", "keepLast");
 
-    private static final Text TIME = new Text(TimeSpans.RULE);
+    private static final Text TIME = new Text(TimeSpans.FORMAT);
 
     private static final WholeNumber FILES = new WholeNumber(0, 1_000_000_000, "it is a number of files");
 
@@ -152,7 +152,7 @@ public final class RulesFile {
      * @param grace age below which no file is deleted
      */
     public static Parsed parse(byte[] content, Duration grace) {
-        YamlForm.Answer answer = YamlForm.read(content, NAME, schema(OriginalKeys.settings(content)), RulesFile::check);
+        ConfigFileParser.Result answer = ConfigFileParser.parse(content, NAME, schema(OriginalKeys.settings(content)), RulesFile::check);
         return new Parsed(
                 answer.fields().map(file -> rules(file, grace)),
                 answer.fields().flatMap(RulesFile::database),
@@ -234,18 +234,18 @@ public final class RulesFile {
                 new SweepRule.Limits(
                         has(fields, "unusedFor") ? unusedFor : amount(fields, "olderThan", RulesFile::millis),
                         integer(fields, "maxFiles", SweepRule.NONE),
-                        amount(fields, "maxSize", Amounts::bytes),
+                        amount(fields, "maxSize", Amounts::toBytes),
                         integer(fields, "keepLast", 0),
                         has(fields, "unusedFor")),
                 grace,
                 flag(fields, "whenFull"),
                 new SweepSchedule.Every(
-                        text(fields, "every").map(TimeSpans::read).orElse(DEFAULT_INTERVAL)),
+                        text(fields, "every").map(TimeSpans::parse).orElse(DEFAULT_INTERVAL)),
                 flag(fields, "dryRun") || NARROWING_KEYS.stream().anyMatch(fields.empty()::containsKey));
     }
 
     private static long millis(String time) {
-        return TimeSpans.read(time).toMillis();
+        return TimeSpans.parse(time).toMillis();
     }
 
     private static long amount(Fields fields, String key, ToLongFunction<String> read) {

@@ -45,11 +45,11 @@ public final class TargetQueues {
                     all.add(Names.beforeQueue(service.name(), number));
                 }
                 for (String key : service.nextService().keySet()) {
-                    routes.entry(service, key, number).forEach(target -> all.add(target.queue()));
+                    routes.destinationsOfEntry(service, key, number).forEach(target -> all.add(target.queue()));
                 }
             }
         }
-        routes.devices().forEach(device -> all.add(Names.deviceQueue(device)));
+        routes.otherDevices().forEach(device -> all.add(Names.deviceQueue(device)));
         queues = all;
     }
 
@@ -83,10 +83,10 @@ public final class TargetQueues {
             return Optional.of(Set.of());
         }
         if (!key.device().isEmpty()) {
-            boolean known = routes.devices().contains(key.device());
+            boolean known = routes.otherDevices().contains(key.device());
             return Optional.of(Set.of(known ? Names.deviceQueue(key.device()) : Names.UNROUTED));
         }
-        List<Destination> targets = routes.targets(service, key.connectionKey(), key.number());
+        List<Destination> targets = routes.destinations(service, key.connectionKey(), key.number());
         if (targets.isEmpty() && routes.endsFlow(service, key.connectionKey())) {
             return Optional.of(Set.of());
         }
@@ -94,7 +94,7 @@ public final class TargetQueues {
         if (result.isEmpty()) {
             // If the `nextService` entry has no targets, RabbitMQ falls back to the default entry, and then to the
             // queue `unrouted`.
-            routes.targets(service, Kanban.DEFAULT_KEY, key.number()).forEach(target -> result.add(target.queue()));
+            routes.destinations(service, Kanban.DEFAULT_KEY, key.number()).forEach(target -> result.add(target.queue()));
             result.add(Names.UNROUTED);
         }
         return Optional.of(result);

@@ -4,7 +4,7 @@ import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.Change;
-import io.aion.services.change.Changes;
+import io.aion.services.change.ServicesDiff;
 import io.aion.services.change.StateLoss;
 import io.aion.services.split.SplitFile;
 import java.util.ArrayList;
@@ -63,16 +63,16 @@ public record Applied(
 
     /** Compares two valid files, each split into this device's own part and the parts of its workers. */
     static Applied between(SplitFile before, SplitFile after, boolean changed, List<Fault> warnings) {
-        List<Change> changes = new ArrayList<>(Changes.between(
-                before.own().orElse(ServicesFile.empty()), after.own().orElse(ServicesFile.empty())));
+        List<Change> changes = new ArrayList<>(ServicesDiff.between(
+                before.masterFile().orElse(ServicesFile.empty()), after.masterFile().orElse(ServicesFile.empty())));
         List<WorkerChanges> workers = new ArrayList<>();
-        after.workers().forEach((name, part) -> {
+        after.workerParts().forEach((name, part) -> {
             DevicePart oldPart =
-                    before.workers().getOrDefault(name, new DevicePart("", ServicesFile.empty(), List.of()));
+                    before.workerParts().getOrDefault(name, new DevicePart("", ServicesFile.empty(), List.of()));
             boolean runsAny = !oldPart.file().microservices().isEmpty()
                     || !part.file().microservices().isEmpty();
             if (runsAny && part.errors().isEmpty() && !oldPart.text().equals(part.text())) {
-                List<Change> partChanges = Changes.between(oldPart.file(), part.file());
+                List<Change> partChanges = ServicesDiff.between(oldPart.file(), part.file());
                 workers.add(new WorkerChanges(
                         name, partChanges, part.file().microservices().isEmpty()));
                 changes.add(new Change(
@@ -91,7 +91,7 @@ public record Applied(
         ServicesFile next = after.overview();
         // An overview lists the microservices of all devices, but lacks the renames that earlier files made. Add those
         // renames.
-        ServicesFile withRenames = previous.following(before.own().orElse(previous));
+        ServicesFile withRenames = previous.withRenamesOf(before.masterFile().orElse(previous));
         return new Applied(
                 changed,
                 Stream.concat(warnings.stream(), StateLoss.warnings(withRenames, next).stream())
@@ -111,7 +111,7 @@ public record Applied(
         return !running.isEmpty()
                 && Collections.disjoint(running, after.microservices().keySet())
                 && Collections.disjoint(
-                        running, after.following(before).renamed().keySet());
+                        running, after.withRenamesOf(before).servicesByFormerName().keySet());
     }
 
     /** Returns a copy with the paths that the file needs in {@code AION_SERVICES_DIR}. */

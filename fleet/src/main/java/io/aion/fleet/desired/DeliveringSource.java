@@ -74,7 +74,7 @@ public final class DeliveringSource implements ServicesSource {
             deliver(manifest, contents, referenced);
             deliveredId = manifest.id();
         }
-        return new SourceContent.Text(ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED, deliveredId)));
+        return new SourceContent.Text(ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED_FILES, deliveredId)));
     }
 
     /** Marks a file as executable if it starts with {@code #!}, because a ConfigMap has no file modes. */

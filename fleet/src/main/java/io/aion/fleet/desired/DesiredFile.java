@@ -128,7 +128,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     }
 
     @Override
-    public void updateQueueState(Set<String> refused, Map<String, MovedEdges.Backlog> backlogs) {
+    public void updateQueueState(Set<String> refused, Map<String, MovedEdges.BacklogReason> backlogs) {
         running.updateQueueState(refused, backlogs);
     }
 
@@ -171,7 +171,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
 
     /** Returns each worker's part of the last valid file. */
     public Map<String, DevicePart> parts() {
-        return split.workers();
+        return split.workerParts();
     }
 
     /** Parses a text that AION has accepted before, and splits it for the current workers. */
@@ -210,7 +210,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     /** Stores the last valid file as a revision, if it is new and this is the active service broker. */
     public synchronized void storeRevision() {
         if (validText.length > 0 && isLeader.getAsBoolean()) {
-            revisions.store(validText, split.ownText(), running.pendingEdges().isPresent(), source.location());
+            revisions.store(validText, split.masterText(), running.pendingEdges().isPresent(), source.location());
             revision = revisions.newest();
             revision.ifPresent(revisionListener);
         }
@@ -226,13 +226,13 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     public Applied compare(byte[] text) {
         byte[] content = ServicesText.utf8(text, limit);
         SplitFile next = parse(content);
-        if (next.own().isEmpty()) {
+        if (next.masterFile().isEmpty()) {
             return new Applied(false, next.faults());
         }
         boolean changed = !Arrays.equals(content, validText);
         List<Fault> all = new ArrayList<>(next.faults());
-        all.addAll(warnings.apply(next.following(current())));
-        running.edgesToDrain(next.own().get()).ifPresent(moved -> all.add(moved.warning()));
+        all.addAll(warnings.apply(next.withRenamesFrom(current())));
+        running.edgesToDrain(next.masterFile().get()).ifPresent(moved -> all.add(moved.warning()));
         FileFaults.replacesPart(source.name(), validText).filter(_ -> changed).ifPresent(all::addFirst);
         return Applied.between(split, next, changed, all);
     }
@@ -310,11 +310,11 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     private void restore(Revision stored) throws IOException {
         byte[] content = revisions.content(stored.id()).orElse(new byte[0]);
         SplitFile restored = parseAccepted(content);
-        if (restored.own().isPresent()) {
-            split = restored.following(split.own().orElseGet(revisions::withRenames));
+        if (restored.masterFile().isPresent()) {
+            split = restored.withRenamesFrom(split.masterFile().orElseGet(revisions::withRenames));
             validText = content;
             revision = Optional.of(stored);
-            running.restore(split.own().orElseThrow());
+            running.restore(split.masterFile().orElseThrow());
         }
     }
 
@@ -330,7 +330,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
         fleet.rollbackOf(validText).ifPresent(rollback -> {
             byte[] earlier = rollback.earlier().getBytes(StandardCharsets.UTF_8);
             SplitFile parsed = parseAccepted(earlier);
-            if (parsed.own().isPresent()) {
+            if (parsed.masterFile().isPresent()) {
                 revisions.runAs(Author.ROLLOUT, () -> accept(parsed, earlier));
             }
         });
@@ -344,7 +344,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
         }
         knownWorkers = workers;
         SplitFile resplit = parseAccepted(validText);
-        if (known() && resplit.own().isPresent()) {
+        if (known() && resplit.masterFile().isPresent()) {
             pinAndUse(resplit, validText);
         }
         // A file that failed for a missing worker or secret may be valid now.
@@ -376,7 +376,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
         }
         SplitFile parsed = parse(content);
         faults = parsed.faults();
-        if (parsed.own().isEmpty()) {
+        if (parsed.masterFile().isEmpty()) {
             log.error("{} has errors and changes nothing:\n  {}", path, FileFaults.format(parsed.faults()));
             return;
         }
@@ -398,7 +398,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
 
     private void accept(SplitFile parsed, byte[] content) {
         // `following` carries over the previous file's renames of microservices.
-        split = parsed.following(split.own().orElse(ServicesFile.empty()));
+        split = parsed.withRenamesFrom(split.masterFile().orElse(ServicesFile.empty()));
         validText = content;
         activate(true, this::storeRevision);
     }
@@ -410,7 +410,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
      * @param store stores the outcome before the listeners are notified
      */
     private synchronized void activate(boolean mayWait, Runnable store) {
-        if (running.offer(split.own().orElseThrow(), mayWait && !revisions.isInEffect(validText), store)) {
+        if (running.offer(split.masterFile().orElseThrow(), mayWait && !revisions.isInEffect(validText), store)) {
             log.info(
                     "{}: {} microservices",
                     source.location(),

@@ -75,7 +75,7 @@ public final class MaskedYaml {
             int start = text.offsetByCodePoints(0, secret.getStartMark().getIndex());
             int end = text.offsetByCodePoints(0, secret.getEndMark().getIndex());
             boolean endsLine = end > start && text.charAt(end - 1) == '\n';
-            out.replace(start, end, Secrets.HIDDEN + (endsLine ? "\n" : ""));
+            out.replace(start, end, Secrets.MASK + (endsLine ? "\n" : ""));
         }
         return maskComments(out.toString());
     }
@@ -92,7 +92,7 @@ public final class MaskedYaml {
             String between = text.substring(end, comment.start());
             // Any text other than whitespace ends the comment block.
             inSecret &= between.isBlank();
-            out.append(between).append(inSecret ? "# " + Secrets.HIDDEN : maskComment(comment.group()));
+            out.append(between).append(inSecret ? "# " + Secrets.MASK : maskComment(comment.group()));
             inSecret |= namesSecret(TRAILING_NAME, comment.group());
             end = comment.end();
         }
@@ -106,9 +106,9 @@ public final class MaskedYaml {
     private static String maskComment(String text) {
         Matcher named = NAME_WITH_VALUE.matcher(text);
         while (named.find()) {
-            if (Secrets.hides(named.group(1), text.substring(named.end()).strip())
+            if (Secrets.containsSecret(named.group(1), text.substring(named.end()).strip())
                     && Secrets.isSecret(named.group(1))) {
-                return text.substring(0, named.end()) + Secrets.HIDDEN;
+                return text.substring(0, named.end()) + Secrets.MASK;
             }
         }
         return Secrets.mask(text);
@@ -123,7 +123,7 @@ public final class MaskedYaml {
         }
         switch (node) {
             case ScalarNode scalar -> {
-                if (Secrets.hides(key, scalar.getValue()) || namesSecret(OPTION, scalar.getValue())) {
+                if (Secrets.containsSecret(key, scalar.getValue()) || namesSecret(OPTION, scalar.getValue())) {
                     secrets.add(scalar);
                 }
             }

@@ -38,6 +38,6 @@ public final class RevisionChanges {
     private static Optional<SplitFile> parsed(DesiredFile file, String id) throws IOException {
         return file.revision(id)
                 .map(file::parseAccepted)
-                .filter(split -> split.own().isPresent());
+                .filter(split -> split.masterFile().isPresent());
     }
 }

@@ -85,7 +85,7 @@ final class Revisions {
      */
     ServicesFile withRenames() {
         return new RevisionHistory(folder, Pattern.compile("renamedFrom"))
-                .readNew().stream().reduce(ServicesFile.empty(), (before, file) -> file.following(before));
+                .readNew().stream().reduce(ServicesFile.empty(), (before, file) -> file.withRenamesOf(before));
     }
 
     /** Returns whether this text is the revision in effect. */

@@ -25,7 +25,7 @@ final class RunningFile {
     /** The microservices whose messages a full queue may be rejecting. */
     private volatile Set<String> rejectedSenders = Set.of();
 
-    private volatile Map<String, MovedEdges.Backlog> backlogs = Map.of();
+    private volatile Map<String, MovedEdges.BacklogReason> backlogs = Map.of();
 
     Optional<ServicesFile> file() {
         return file;
@@ -58,7 +58,7 @@ final class RunningFile {
         offer(stored, true, () -> {});
     }
 
-    void updateQueueState(Set<String> senders, Map<String, MovedEdges.Backlog> newBacklogs) {
+    void updateQueueState(Set<String> senders, Map<String, MovedEdges.BacklogReason> newBacklogs) {
         backlogs = newBacklogs;
         rejectedSenders = senders;
     }

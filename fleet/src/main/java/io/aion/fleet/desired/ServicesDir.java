@@ -59,12 +59,12 @@ public record ServicesDir(Path folder, Path home, boolean local) {
      * if services.yml is invalid.
      */
     public List<String> namedBy(SplitFile split) {
-        ServicesFile own = split.own().orElse(ServicesFile.empty());
+        ServicesFile own = split.masterFile().orElse(ServicesFile.empty());
         return Stream.of(
                         own.microservices().values().stream()
-                                .filter(service -> local || service.isRule() || NamedFiles.neededInPod(service))
+                                .filter(service -> local || service.isRule() || NamedFiles.isMountNeeded(service))
                                 .flatMap(this::namedBy),
-                        split.workers().values().stream()
+                        split.workerParts().values().stream()
                                 .flatMap(part -> part.file().microservices().values().stream())
                                 .flatMap(this::namedBy),
                         own.pages().values().stream().map(UserPage::folder).flatMap(NamedFiles::normalize))
@@ -98,9 +98,9 @@ public record ServicesDir(Path folder, Path home, boolean local) {
      */
     public Map<String, String> missingPrograms(Map<String, String> programs) {
         Map<String, String> missing = new TreeMap<>(programs);
-        missing.keySet().removeIf(name -> !local && !ProgramFolders.isBesideFile(name));
+        missing.keySet().removeIf(name -> !local && !ProgramFolders.isInServicesDir(name));
         missing.values()
-                .removeIf(id -> !ProgramPins.ID.matcher(String.valueOf(id)).matches()
+                .removeIf(id -> !ProgramPins.VERSION_ID.matcher(String.valueOf(id)).matches()
                         || Files.isDirectory(new ProgramStore(home).version(id)));
         return missing;
     }

@@ -60,12 +60,12 @@ public final class ServicesText {
         }
         SplitFile split = ServicesSplitter.split(
                 content, name, fleet.workers(), fleet.joined(), () -> ServicesParser.parse(content, name));
-        boolean same = ProgramPins.sameFile(content, inEffect.text());
+        boolean same = ProgramPins.equalIgnoringPins(content, inEffect.text());
         // Reject a changed file in which a typo in targetNode would stop a microservice on all its workers.
         List<Fault> lostWorkers = same
                 ? List.of()
                 : LostWorkersCheck.errors(
-                        content, name, fleet.workers(), inEffect.split().workers());
+                        content, name, fleet.workers(), inEffect.split().workerParts());
         if (!lostWorkers.isEmpty()) {
             // The parser has issued less specific warnings at the same positions. Drop those warnings.
             Stream<Fault> others = split.faults().stream()
@@ -74,12 +74,12 @@ public final class ServicesText {
             return SplitFile.invalid(Stream.concat(lostWorkers.stream(), others).toList());
         }
         // own() is this device's part, and is empty if the whole file is invalid.
-        if (split.own().isEmpty() || !Applied.anyError(split.faults())) {
+        if (split.masterFile().isEmpty() || !Applied.anyError(split.faults())) {
             return split;
         }
         // Only the workers' files have errors. Accept the file if it is unchanged, or if those errors are not new.
         return same || addsNoWorkerErrors(split, inEffect.split(), fleet)
-                ? new SplitFile(split.own(), split.ownText(), split.workers(), FileFaults.asWarnings(split.faults()))
+                ? new SplitFile(split.masterFile(), split.masterText(), split.workerParts(), FileFaults.asWarnings(split.faults()))
                 : SplitFile.invalid(split.faults());
     }
 
@@ -91,7 +91,7 @@ public final class ServicesText {
     }
 
     private static List<String> errors(SplitFile file, String worker) {
-        return file.workers().get(worker) instanceof DevicePart part
+        return file.workerParts().get(worker) instanceof DevicePart part
                 ? part.errors().stream().map(Fault::message).toList()
                 : List.of();
     }

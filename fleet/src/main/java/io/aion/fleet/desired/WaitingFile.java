@@ -20,7 +20,7 @@ public interface WaitingFile {
      * @param refused the microservices whose kanban a full queue may be rejecting
      * @param backlogs the microservices that will not finish their backlog soon
      */
-    void updateQueueState(Set<String> refused, Map<String, MovedEdges.Backlog> backlogs);
+    void updateQueueState(Set<String> refused, Map<String, MovedEdges.BacklogReason> backlogs);
 
     /**
      * Puts the file into effect after the given edges have drained. Does nothing if {@link #pendingEdges} has changed

@@ -90,7 +90,7 @@ public final class FolderApply {
     }
 
     private static byte[] pinUpload(byte[] text, String upload) {
-        return upload.isEmpty() ? text : ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED, upload));
+        return upload.isEmpty() ? text : ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED_FILES, upload));
     }
 
     /**
@@ -108,7 +108,7 @@ public final class FolderApply {
             for (Map.Entry<String, String> pin : pins.entrySet()) {
                 offered.addAll(fetchedFiles(pin.getKey(), pin.getValue()));
             }
-        } else if (rollback && pins.get(ProgramFolders.UPLOADED) instanceof String id) {
+        } else if (rollback && pins.get(ProgramFolders.UPLOADED_FILES) instanceof String id) {
             offered.addAll(files(id));
         }
         return offered.isEmpty() ? List.of() : delivered.plan(offered, servicesDir.namedBy(file.parseAccepted(text)));
@@ -123,7 +123,7 @@ public final class FolderApply {
         if (ProgramFolders.copiedPath(name).isPresent()) {
             return files(id);
         }
-        return servicesDir.local() || !ProgramFolders.isBesideFile(name)
+        return servicesDir.local() || !ProgramFolders.isInServicesDir(name)
                 ? List.of()
                 : files(id).stream()
                         .map(entry -> entry.withPrefix(Path.of(name).normalize().toString()))

@@ -41,10 +41,10 @@ final class MissingPins {
         Map<String, String> oldPins = ProgramPins.read(inEffect.text());
         Map<String, String> pins = ProgramPins.read(text);
         // The pin UPLOADED records the version of all files that `aionctl apply` has uploaded.
-        boolean newDelivery = pins.get(ProgramFolders.UPLOADED) instanceof String id
-                && !id.equals(oldPins.get(ProgramFolders.UPLOADED));
+        boolean newDelivery = pins.get(ProgramFolders.UPLOADED_FILES) instanceof String id
+                && !id.equals(oldPins.get(ProgramFolders.UPLOADED_FILES));
         // Same text and same uploaded files: keep the old pins, and pin only the folders that are newly in use.
-        if (!newDelivery && ProgramPins.sameFile(text, inEffect.text())) {
+        if (!newDelivery && ProgramPins.equalIgnoringPins(text, inEffect.text())) {
             oldPins.keySet().retainAll(folders.keySet());
             oldPins.forEach(pins::putIfAbsent);
             folders.keySet().removeAll(Programs.folders(inEffect.split()).keySet());
@@ -52,18 +52,18 @@ final class MissingPins {
         byte[] withOldPins = pins.equals(ProgramPins.read(text)) ? text : ProgramPins.replace(text, pins);
         PinnedText pinned = programs.pin(withOldPins, folders, name, PinMode.STORE, oldPins.keySet());
         SplitFile next = Arrays.equals(pinned.text(), text) ? split : parse.apply(pinned.text());
-        if (next.own().isEmpty()) {
+        if (next.masterFile().isEmpty()) {
             return file; // The file no longer parses, because the pins make it too long.
         }
-        Map<String, DevicePart> parts = new LinkedHashMap<>(next.workers());
+        Map<String, DevicePart> parts = new LinkedHashMap<>(next.workerParts());
         parts.replaceAll((_, part) -> withPinErrors(part, pinned.faults()));
-        return new ParsedFile(pinned.text(), new SplitFile(next.own(), next.ownText(), parts, next.faults()));
+        return new ParsedFile(pinned.text(), new SplitFile(next.masterFile(), next.masterText(), parts, next.faults()));
     }
 
     /** Replaces a worker's generated services.yml (its part) with the errors, if a folder that it needs has any. */
     private static DevicePart withPinErrors(DevicePart part, Map<String, Fault> faults) {
         List<Fault> errors = Stream.concat(
-                        part.file().aionFolder().stream(),
+                        part.file().releaseFolder().stream(),
                         part.file().microservices().values().stream()
                                 .flatMap(service -> ProgramFolders.deliverables(service).stream()))
                 .map(faults::get)

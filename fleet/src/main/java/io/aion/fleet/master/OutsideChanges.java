@@ -60,7 +60,7 @@ public final class OutsideChanges {
     private void recordWorkerUpgrade(DesiredFile file, Author author) {
         String target = file.parts().values().stream()
                 .map(DevicePart::file)
-                .flatMap(part -> part.aionId().map(id -> "the AION in " + part.aionArchives() + ", " + id).stream())
+                .flatMap(part -> part.releaseId().map(id -> "the AION in " + part.aionArchives() + ", " + id).stream())
                 .findFirst()
                 .orElse("their installed AION");
         ifChanged(".ordered", target, before -> {

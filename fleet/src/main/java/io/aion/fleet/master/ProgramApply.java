@@ -78,7 +78,7 @@ public final class ProgramApply {
         }
         byte[] content = ServicesText.utf8(text, settings.limit());
         Map<String, String> uploaded = ProgramPins.read(content);
-        uploaded.keySet().retainAll(Set.of(ProgramFolders.UPLOADED));
+        uploaded.keySet().retainAll(Set.of(ProgramFolders.UPLOADED_FILES));
         return store.programs()
                 .pin(
                         mode == PinMode.LEAVE ? content : ProgramPins.replace(content, uploaded),

@@ -83,7 +83,7 @@ public final class ProgramSweeper implements AutoCloseable {
         // state file.
         Path rollout = store.rollouts().path();
         if (Files.exists(rollout)) {
-            ProgramPins.ID
+            ProgramPins.VERSION_ID
                     .matcher(Files.readString(rollout, StandardCharsets.ISO_8859_1))
                     .results()
                     .forEach(id -> ids.add(id.group()));

@@ -107,7 +107,7 @@ final class RolloutOwner {
     DevicePart part(String worker) {
         return isWaiting(worker) && changes.get(worker) instanceof PartChanges.Entry entry
                 ? entry.earlier()
-                : split.workers().get(worker);
+                : split.workerParts().get(worker);
     }
 
     /** Returns the ID of the revision that {@link #part} comes from; may be empty. */
@@ -119,7 +119,7 @@ final class RolloutOwner {
     WorkerHolds.Target target(String worker) {
         return new WorkerHolds.Target(
                 planned == null ? "" : planned.inEffect().version(),
-                split.workers().get(worker) instanceof DevicePart part ? part.text() : "");
+                split.workerParts().get(worker) instanceof DevicePart part ? part.text() : "");
     }
 
     /** Returns whether the roll-out has yet to reach this worker. */
@@ -143,7 +143,7 @@ final class RolloutOwner {
                 state.target().revision(),
                 state.earlier().revision(),
                 running ? watch.timeLeft().toSeconds() : 0,
-                split.workers().keySet().stream().filter(this::isHeld).toList(),
+                split.workerParts().keySet().stream().filter(this::isHeld).toList(),
                 running && watch.staysUntried(),
                 rollout.active() ? watch.trialVerdict().text() : "");
     }
@@ -199,10 +199,10 @@ final class RolloutOwner {
         @SuppressWarnings("ReferenceEquality")
         boolean same = inEffect.split() == split && state == planned;
         // own() is empty while the master has no valid file.
-        if (same || inEffect.split().own().isEmpty()) {
+        if (same || inEffect.split().masterFile().isEmpty()) {
             return true;
         }
-        Map<String, DevicePart> parts = inEffect.split().workers();
+        Map<String, DevicePart> parts = inEffect.split().workerParts();
         if (state != null || !parts.isEmpty()) {
             Release release = new Release(ContentHash.of(inEffect.text()), inEffect.revision(), inEffect.text());
             ReleasePlan plan = plan(release, parts);
@@ -228,7 +228,7 @@ final class RolloutOwner {
         return new ReleasePlan(
                 release -> byVersion.computeIfAbsent(
                         release.version(),
-                        _ -> file.parseAccepted(release.bytes()).workers()),
+                        _ -> file.parseAccepted(release.bytes()).workerParts()),
                 store.workerList().ofKind(false),
                 activity.histories(),
                 staged);

@@ -116,7 +116,7 @@ final class WorkerHolds {
         try {
             for (Revision revision : file.revisions().reversed()) {
                 Map<String, DevicePart> parts = file.revision(revision.id())
-                        .map(text -> file.parseAccepted(text).workers())
+                        .map(text -> file.parseAccepted(text).workerParts())
                         .orElse(Map.of());
                 for (Map.Entry<String, DevicePart> part : parts.entrySet()) {
                     ledger = ledger.with(

@@ -213,7 +213,7 @@ public final class DeliveredFiles {
 
     private synchronized void saveList(Map<String, ProgramFile> next) throws IOException {
         if (!next.equals(delivered)) {
-            listFile.write(new ProgramManifest(List.copyOf(next.values())).text());
+            listFile.write(new ProgramManifest(List.copyOf(next.values())).toBytes());
             delivered = next;
         }
     }
@@ -224,7 +224,7 @@ public final class DeliveredFiles {
         if (!date.equals(readAt)) {
             Map<String, ProgramFile> files = new TreeMap<>();
             try {
-                ProgramManifest.read(listFile.read().getBytes(StandardCharsets.UTF_8))
+                ProgramManifest.parse(listFile.read().getBytes(StandardCharsets.UTF_8))
                         .files()
                         .forEach(file -> files.put(file.path(), file));
             } catch (IOException e) {

@@ -78,12 +78,12 @@ public final class Programs {
     /** Returns each folder that a worker may need, with one microservice that uses it. */
     public static Map<String, FolderUser> folders(SplitFile split) {
         Map<String, FolderUser> users = new TreeMap<>();
-        for (DevicePart part : split.workers().values()) {
+        for (DevicePart part : split.workerParts().values()) {
             for (Microservice service : part.file().microservices().values()) {
                 ProgramFolders.deliverables(service)
                         .forEach(folder -> users.putIfAbsent(folder, new FolderUser(service.name(), service.line())));
             }
-            part.file().aionFolder().ifPresent(folder -> users.put(folder, FolderUser.AION));
+            part.file().releaseFolder().ifPresent(folder -> users.put(folder, FolderUser.AION));
         }
         return users;
     }
@@ -105,7 +105,7 @@ public final class Programs {
         Map<String, Fault> faults = new TreeMap<>();
         users.forEach((name, service) -> {
             try {
-                Path folder = ProgramFolders.path(name, home, servicesDir);
+                Path folder = ProgramFolders.resolve(name, home, servicesDir);
                 if (service.equals(FolderUser.AION) && mode != PinMode.LEAVE) {
                     archives.check(folder);
                 }

@@ -2,7 +2,7 @@ package io.aion.fleet.rollout;
 
 import io.aion.services.ServicesFile;
 import io.aion.services.change.Change;
-import io.aion.services.change.Changes;
+import io.aion.services.change.ServicesDiff;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ public record PartChange(ServicesFile before, ServicesFile after) {
 
     /** Returns whether the worker gets a different version of AION. */
     public boolean upgrades() {
-        return !before.aionId().equals(after.aionId());
+        return !before.releaseId().equals(after.releaseId());
     }
 
     /** Returns whether microservices, the routes between them (edges) or their intervals change. */
@@ -46,7 +46,7 @@ public record PartChange(ServicesFile before, ServicesFile after) {
      * change together with the AION version.
      */
     Set<String> servicesToTest() {
-        Set<String> names = Changes.between(before, after).stream()
+        Set<String> names = ServicesDiff.between(before, after).stream()
                 .filter(change -> Set.of("microservice", "edge").contains(change.subject()))
                 .map(Change::name)
                 .filter(after.microservices()::containsKey)

@@ -72,7 +72,7 @@ public record RolloutState(
     public boolean hasRolledBack(byte[] content) {
         return rolledBack()
                 && !Arrays.equals(earlier.bytes(), content)
-                && ProgramPins.sameFile(target.bytes(), content)
+                && ProgramPins.equalIgnoringPins(target.bytes(), content)
                 && ProgramPins.read(target.bytes())
                         .entrySet()
                         .containsAll(ProgramPins.read(content).entrySet());

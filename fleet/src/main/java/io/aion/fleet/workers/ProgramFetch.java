@@ -119,7 +119,7 @@ final class ProgramFetch {
         if (!ContentHash.of(text.toByteArray()).equals(id)) {
             throw hashMismatch("its list of files");
         }
-        return ProgramManifest.read(text.toByteArray());
+        return ProgramManifest.parse(text.toByteArray());
     }
 
     /** Downloads one piece, and returns how many of the files it has completed. */

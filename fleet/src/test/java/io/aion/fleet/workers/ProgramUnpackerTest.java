@@ -69,8 +69,8 @@ class ProgramUnpackerTest {
     @Test
     void aListOfFilesCannotLeaveItsFolder() {
         for (String path : List.of("../token", "a/../../token", "/token", "a//b", ".")) {
-            byte[] text = new ProgramManifest(List.of(new ProgramFile(path, "0".repeat(64), 1, false))).text();
-            assertThatIOException().as(path).isThrownBy(() -> ProgramManifest.read(text));
+            byte[] text = new ProgramManifest(List.of(new ProgramFile(path, "0".repeat(64), 1, false))).toBytes();
+            assertThatIOException().as(path).isThrownBy(() -> ProgramManifest.parse(text));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.aion.replicator.store;
 
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.TagValues;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -53,7 +53,7 @@ public record LogSection(
         boolean alarm = metadata.containsKey("aion-operator")
                 || (metadata.get("alarm") instanceof Map<?, ?> fields && fields.containsKey("since"));
         // If the metadata identifies no machine, this yields the service's name.
-        String machine = TagValues.groupName(metadata, Limits.MACHINE, service);
+        String machine = TagValues.groupName(metadata, LimitTable.MACHINE_FIELD, service);
         return new LogSection(
                 numberOf(machine),
                 !alarm && (metadata.containsKey("machine") || !machine.equals(service)),

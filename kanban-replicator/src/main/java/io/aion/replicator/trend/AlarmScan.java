@@ -85,7 +85,7 @@ final class AlarmScan implements LogScan {
         long sent = kanban.at() / 1_000;
         if (sent < to && TagValues.has(kanban.metadata(), "alarm.since")) {
             Map<String, Object> found = new HashMap<>();
-            fields.forEach(path -> found.computeIfAbsent(path, _ -> TagValues.at(kanban.metadata(), path)));
+            fields.forEach(path -> found.computeIfAbsent(path, _ -> TagValues.valueAt(kanban.metadata(), path)));
             // The flow ID is the ID of the kanban that started this chain of kanban, and contains its time.
             long at = KanbanId.timestampMillis(kanban.flow()).orElse(sent);
             events.add(new LoggedAlarm(

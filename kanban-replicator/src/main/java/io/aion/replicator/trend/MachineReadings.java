@@ -2,7 +2,7 @@ package io.aion.replicator.trend;
 
 import io.aion.replicator.store.LogSection;
 import io.aion.replicator.store.StoredKanban;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
 import io.aion.rules.TagValues;
 import java.util.List;
@@ -34,7 +34,7 @@ final class MachineReadings {
         this.thing = thing;
         // Numbers and booleans are not stored as text, so a text search can't find them. For a name such as
         // connector/press1, search only for the machine's own part, press1.
-        searchText = thing.matches("[-0-9.]*|true|false") ? "" : MachineId.unit(thing);
+        searchText = thing.matches("[-0-9.]*|true|false") ? "" : MachineId.unitOf(thing);
     }
 
     /**
@@ -42,7 +42,7 @@ final class MachineReadings {
      * is partitioned by machine name. Without a name, the list is empty, which means all partitions.
      */
     List<String> sections() {
-        return by.equals(Limits.MACHINE) && !thing.isEmpty() ? List.of(LogSection.keyOf(thing)) : List.of();
+        return by.equals(LimitTable.MACHINE_FIELD) && !thing.isEmpty() ? List.of(LogSection.keyOf(thing)) : List.of();
     }
 
     /** Returns whether the kanban is a reading of the selected machine. The first match selects the machine. */

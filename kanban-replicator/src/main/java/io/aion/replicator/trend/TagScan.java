@@ -75,20 +75,20 @@ final class TagScan implements LogScan {
             return;
         }
         long at = MachineReadings.time(kanban);
-        if (Boolean.TRUE.equals(TagValues.at(kanban.metadata(), "machine.partial"))) {
+        if (Boolean.TRUE.equals(TagValues.valueAt(kanban.metadata(), "machine.partial"))) {
             newestPartial = Math.max(newestPartial, at);
         } else {
             newestFull = Math.max(newestFull, at);
         }
         Map<String, @Nullable Object> metadata = kanban.metadata();
-        boolean offline = TagValues.at(metadata, "machine.offline") != null;
+        boolean offline = TagValues.valueAt(metadata, "machine.offline") != null;
         BiConsumer<Object, @Nullable Object> addTag = (field, value) -> {
-            boolean faulty = TagValues.at(metadata, "machine.faults." + field) != null;
+            boolean faulty = TagValues.valueAt(metadata, "machine.faults." + field) != null;
             add(field.toString(), value, at, offline ? "offline" : faulty ? "uncertain" : "good");
         };
         metadata.forEach(addTag);
         // "machine.minor" holds the values that changed by less than their deadband.
-        if (TagValues.at(metadata, "machine.minor") instanceof Map<?, ?> withinDeadband) {
+        if (TagValues.valueAt(metadata, "machine.minor") instanceof Map<?, ?> withinDeadband) {
             withinDeadband.forEach(addTag);
         }
     }

@@ -4,7 +4,7 @@ import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.LogScan;
 import io.aion.replicator.store.LogSection;
 import io.aion.replicator.store.Selection;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.spring.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class TrendController {
     Trend trend(
             @RequestParam String service,
             @RequestParam String field,
-            @RequestParam(defaultValue = Limits.MACHINE) String by,
+            @RequestParam(defaultValue = LimitTable.MACHINE_FIELD) String by,
             @RequestParam(defaultValue = "") String thing,
             @RequestParam(defaultValue = "0") long from,
             @RequestParam(defaultValue = "0") long to,
@@ -118,7 +118,7 @@ public final class TrendController {
     @GetMapping("/api/kanban/tags")
     TagScan.MachineTags tags(
             @RequestParam String service,
-            @RequestParam(defaultValue = Limits.MACHINE) String by,
+            @RequestParam(defaultValue = LimitTable.MACHINE_FIELD) String by,
             @RequestParam(defaultValue = "") String thing,
             @RequestParam(defaultValue = "0") long to)
             throws InterruptedException {

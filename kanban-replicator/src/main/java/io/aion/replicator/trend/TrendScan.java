@@ -181,7 +181,7 @@ final class TrendScan implements LogScan {
         boolean relevant = path.isPresent() || byException || machine.get("offline") != null;
         if (relevant && readings.accepts(kanban) && at < query.to()) {
             boolean unchanged = path.isEmpty() && PartialReadings.isUnchanged(metadata, word);
-            Object found = path.map(one -> TagValues.at(metadata, one)).orElse(null);
+            Object found = path.map(one -> TagValues.valueAt(metadata, one)).orElse(null);
             String state = query.step() > 0 && (found instanceof String || found instanceof Boolean)
                     ? StringUtils.truncate(found.toString(), MAX_STATE)
                     : null;
@@ -207,10 +207,10 @@ final class TrendScan implements LogScan {
     private void addEvent(StoredKanban kanban) {
         Map<String, @Nullable Object> metadata = kanban.metadata();
         boolean seen = query.rules().contains(kanban.toService())
-                && "seen".equals(TagValues.at(metadata, "aion-operator.action"));
+                && "seen".equals(TagValues.valueAt(metadata, "aion-operator.action"));
         // A reason means that the alarm was removed, not that the value recovered.
         boolean changed =
-                List.of("raised", "cleared").contains(kanban.key()) && TagValues.at(metadata, "alarm.reason") == null;
+                List.of("raised", "cleared").contains(kanban.key()) && TagValues.valueAt(metadata, "alarm.reason") == null;
         String tag = Objects.toString(metadata.get("tag"), query.field());
         long at = MachineReadings.time(kanban);
         if ((seen || changed)

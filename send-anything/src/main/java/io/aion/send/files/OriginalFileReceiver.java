@@ -39,7 +39,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
     /** The ancestor folders of the entries. */
     private final Set<String> parents = new HashSet<>();
 
-    private final MessageDigest digest = ContentHash.digest("MD5");
+    private final MessageDigest digest = ContentHash.newDigest("MD5");
     private @Nullable IncomingFiles incoming;
     private int files;
     private long bytes;

@@ -108,7 +108,7 @@ public final class OriginalFileSender implements AutoCloseable {
     }
 
     private HashedFile hash(OutgoingEntry entry) throws IOException, UnsendableException {
-        MessageDigest digest = ContentHash.digest("MD5");
+        MessageDigest digest = ContentHash.newDigest("MD5");
         try (FileChannel in = entry.open()) {
             while (in.read(buffer.clear()) >= 0) {
                 digest.update(buffer.flip());

@@ -277,7 +277,7 @@ public final class OutgoingFiles implements AutoCloseable {
 
     /** Returns a hash of all names, sizes, timestamps and holes, which determine the content of each chunk. */
     public long fingerprint() {
-        MessageDigest digest = ContentHash.digest("SHA-256");
+        MessageDigest digest = ContentHash.newDigest("SHA-256");
         for (OutgoingEntry item : items) {
             digest.update(item.name().getBytes(StandardCharsets.UTF_8));
             digest.update(ByteBuffer.allocate(1 + 2 * Long.BYTES)

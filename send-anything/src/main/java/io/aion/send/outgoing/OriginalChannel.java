@@ -56,12 +56,12 @@ final class OriginalChannel implements AutoCloseable {
      */
     static boolean shouldProbe(Peer peer, IOException failure) {
         boolean noConnection = failure instanceof ConnectException || failure instanceof SocketTimeoutException;
-        return peer.port() == Device.AION_PORT || !noConnection;
+        return peer.port() == Device.DEFAULT_AION_PORT || !noConnection;
     }
 
     /** Returns the ports to probe, the likeliest first: the port in services.yml, or else aion-core's defaults. */
     static List<Integer> ports(Peer peer) {
-        return peer.port() == Device.AION_PORT ? OriginalProtocol.PORTS : List.of(peer.port());
+        return peer.port() == Device.DEFAULT_AION_PORT ? OriginalProtocol.PORTS : List.of(peer.port());
     }
 
     /**

@@ -205,7 +205,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
                 .setDeviceName(context.peer().name())
                 .setDeviceAddr(context.peer().host())
                 .setNextService(target.service())
-                .setNextNumber(target.number())
+                .setNextNumber(target.instanceNumber())
                 .setAfterKanban(KanbanCodec.toProto(
                         kanban.withNextDeviceName(context.peer().name())))
                 .build();

@@ -206,7 +206,7 @@ final class OutgoingConnection implements AutoCloseable {
         // Mark a broadcast to the same microservice on several devices, so that each worker gives its copy a new ID.
         long receivers =
                 InstanceRoutes.of(context.file().get())
-                        .targets(trail.service(), sent.key(), Math.max(1, trail.number()))
+                        .destinations(trail.service(), sent.key(), Math.max(1, trail.number()))
                         .stream()
                         .filter(target -> target.service().equals(queue.service()))
                         .count();

@@ -98,7 +98,7 @@ public sealed interface IncomingRoute {
         }
         List<String> next =
                 InstanceRoutes.of(file)
-                        .targets(service.name(), address.connectionKey(), number(address, service))
+                        .destinations(service.name(), address.connectionKey(), number(address, service))
                         .stream()
                         .map(Destination::service)
                         .distinct()

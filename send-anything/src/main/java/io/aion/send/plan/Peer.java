@@ -54,12 +54,12 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      */
     public static List<Destination> nextServices(ServicesFile file, DeviceQueue deviceQueue, Trail trail, String key) {
         return deviceQueue.service().isEmpty()
-                ? InstanceRoutes.of(file).targets(trail.service(), key, trail.number())
+                ? InstanceRoutes.of(file).destinations(trail.service(), key, trail.number())
                 : List.of(new Destination("", deviceQueue.service(), deviceQueue.number()));
     }
 
     private static DeviceQueue deviceQueue(Destination target) {
-        return new DeviceQueue(target.queue(), target.service(), target.number());
+        return new DeviceQueue(target.queue(), target.service(), target.instanceNumber());
     }
 
     /**
@@ -69,7 +69,7 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
     public static Map<String, Peer> of(ServicesFile file) {
         InstanceRoutes routes = InstanceRoutes.of(file);
         Map<String, Set<DeviceQueue>> queues = new LinkedHashMap<>();
-        routes.devices().forEach(device -> queues.put(device, new LinkedHashSet<>()));
+        routes.otherDevices().forEach(device -> queues.put(device, new LinkedHashSet<>()));
         for (Microservice service : file.microservices().values()) {
             // If any microservice has outputs, each device gets one general queue without a fixed target. The loop
             // below adds the queues for fixed targets.
@@ -79,7 +79,7 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
             }
             for (String key : service.nextService().keySet()) {
                 for (int number = 1; number <= service.scale(); number++) {
-                    for (Destination target : routes.entry(service, key, number)) {
+                    for (Destination target : routes.destinationsOfEntry(service, key, number)) {
                         Set<DeviceQueue> peerQueues = queues.get(target.device());
                         if (peerQueues != null) {
                             peerQueues.add(deviceQueue(target));

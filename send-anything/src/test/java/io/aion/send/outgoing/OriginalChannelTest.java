@@ -11,7 +11,7 @@ class OriginalChannelTest {
 
     @Test
     void looksAtTheNodePortsOfAllNamespacesOfTheOriginal() {
-        assertThat(OriginalChannel.ports(new Peer("old", "192.0.2.1", Device.AION_PORT, Set.of())))
+        assertThat(OriginalChannel.ports(new Peer("old", "192.0.2.1", Device.DEFAULT_AION_PORT, Set.of())))
                 .containsExactly(11_011, 30_100, 31_100, 32_100);
     }
 

@@ -12,7 +12,7 @@ import io.aion.broker.runtime.Variables;
 import io.aion.services.Fault;
 import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
-import io.aion.services.Neighbours;
+import io.aion.services.HostVariables;
 import io.aion.services.ServicesFile;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.CreateOnceFile;
@@ -83,13 +83,13 @@ public final class PodLaunchResolver implements LaunchResolver {
     public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
         Map<String, String> all = new LinkedHashMap<>(settings.given());
         all.put("AION_HOME", PodSettings.HOME);
-        Neighbours.referencedBy(file, service)
-                .forEach(other -> all.put(Neighbours.variable(other.name()), ObjectNames.service(other.name(), 1)));
+        HostVariables.referencedBy(file, service)
+                .forEach(other -> all.put(HostVariables.nameFor(other.name()), ObjectNames.service(other.name(), 1)));
         // Leave AION_SERVICES_DIR unset while a legacy database exists. The database's path then stays unexpanded, and
         // keeps pointing to the legacy file.
-        if (NamedFiles.neededInPod(service)
+        if (NamedFiles.isMountNeeded(service)
                 && legacyDatabase(settings.home(), service, number).isEmpty()) {
-            all.put(NamedFiles.VARIABLE, PodSettings.SERVICES_DIR);
+            all.put(NamedFiles.DIR_VARIABLE, PodSettings.SERVICES_DIR);
         }
         return Variables.of(
                 file,
@@ -105,7 +105,7 @@ public final class PodLaunchResolver implements LaunchResolver {
 
     @Override
     public List<Fault> warnings(SplitFile split) {
-        ServicesFile file = split.own().orElseThrow();
+        ServicesFile file = split.masterFile().orElseThrow();
         List<Fault> all = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
             all.addAll(PodWarnings.of(file, service, pods));
@@ -115,7 +115,7 @@ public final class PodLaunchResolver implements LaunchResolver {
                             "goes on with " + pods.home() + "/" + path + ", which no other microservice sees",
                             "to share it, stop AION and move the files of that folder to " + pods.home() + "/config")));
         }
-        split.workers().values().forEach(part -> all.addAll(PodWarnings.ofWorker(part.file(), pods)));
+        split.workerParts().values().forEach(part -> all.addAll(PodWarnings.ofWorker(part.file(), pods)));
         // Worker devices of one group run the same microservices, and would repeat the same warnings.
         return all.stream().distinct().toList();
     }
@@ -128,8 +128,8 @@ public final class PodLaunchResolver implements LaunchResolver {
      * @return the path relative to AION's home, or empty if there is no such file
      */
     private static Optional<String> legacyDatabase(Path home, Microservice service, int number) {
-        return service.texts()
-                .filter(text -> text.startsWith("sqlite:$(" + NamedFiles.VARIABLE + ")"))
+        return service.expandableTexts()
+                .filter(text -> text.startsWith("sqlite:$(" + NamedFiles.DIR_VARIABLE + ")"))
                 .map(url -> "Data/" + service.name() + "_" + number + "/" + url.substring("sqlite:".length()))
                 .filter(path -> Files.isRegularFile(home.resolve(path)))
                 .findFirst();

@@ -207,7 +207,7 @@ public final class FileController {
     }
 
     private static String validUpload(String upload) {
-        if (!upload.isEmpty() && !ProgramPins.ID.matcher(upload).matches()) {
+        if (!upload.isEmpty() && !ProgramPins.VERSION_ID.matcher(upload).matches()) {
             throw ProblemException.badRequest("'upload' must be the SHA-256 of a list of files, in lower case");
         }
         return upload;

@@ -119,7 +119,7 @@ public final class ShownInstances {
                 .filter(facts -> facts.launch().isEmpty() || !facts.queue().isEmpty())
                 .map(facts -> facts.id().numbered())
                 .collect(Collectors.toSet());
-        Set<String> renamed = file.renamed().keySet();
+        Set<String> renamed = file.servicesByFormerName().keySet();
         Map<InstanceId, Long> leftovers = new TreeMap<>();
         for (QueueState queue : queues) {
             if (queue.draining() && queue.messages() > 0) {

@@ -80,7 +80,7 @@ public final class UploadController {
         AuditFilter.skip(request);
         ProgramManifest manifest;
         try {
-            manifest = ProgramManifest.read(list);
+            manifest = ProgramManifest.parse(list);
         } catch (IOException e) {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }
@@ -109,7 +109,7 @@ public final class UploadController {
             HttpServletRequest request)
             throws IOException {
         AuditFilter.skip(request);
-        if (!ProgramPins.ID.matcher(hash).matches()) {
+        if (!ProgramPins.VERSION_ID.matcher(hash).matches()) {
             throw ProblemException.badRequest("a content is named by its SHA-256, in lower case");
         }
         store.requireSpace(size - from);

@@ -22,7 +22,7 @@ public final class QueueTroubles {
     public static List<String> fullDownstream(ServicesFile file, String queue, List<String> full) {
         return full.stream()
                 .filter(other -> new Backpressure(file)
-                        .senders(
+                        .upstreamSenders(
                                 Names.deviceOf(other),
                                 Ownership.serviceOf(other).orElse(""))
                         .contains(receiver(queue)))
@@ -35,6 +35,6 @@ public final class QueueTroubles {
     /** Returns the names of the alarm rules that get no input while the queue is full, and so can't detect anything. */
     public static List<String> blindAlarms(ServicesFile file, String queue) {
         return new Backpressure(file)
-                .blindAlarms(Names.deviceOf(queue), Ownership.serviceOf(queue).orElse(""));
+                .blockedAlarms(Names.deviceOf(queue), Ownership.serviceOf(queue).orElse(""));
     }
 }

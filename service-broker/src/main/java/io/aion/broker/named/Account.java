@@ -31,7 +31,7 @@ public record Account(String hash, String algorithm) {
             if (stored.length <= SALT_BYTES) {
                 return false;
             }
-            MessageDigest sha = ContentHash.digest(digest);
+            MessageDigest sha = ContentHash.newDigest(digest);
             sha.update(stored, 0, SALT_BYTES);
             sha.update(password.getBytes(StandardCharsets.UTF_8));
             return !MessageDigest.isEqual(sha.digest(), Arrays.copyOfRange(stored, SALT_BYTES, stored.length));

@@ -82,7 +82,7 @@ final class NamedTopologyBuilder {
     /** Returns the instance's named input queue, unless it is on another RabbitMQ or its name is reserved for AION. */
     private Optional<QueueId> origin(NamedQueues named) {
         return Bridges.virtualHost(own, named)
-                .flatMap(host -> named.origin().map(queue -> new QueueId(host, queue)))
+                .flatMap(host -> named.workQueue().map(queue -> new QueueId(host, queue)))
                 .filter(id -> !id.virtualHost().equals(own.virtualHost()) || !Ownership.isReserved(id.name()));
     }
 
@@ -134,23 +134,23 @@ final class NamedTopologyBuilder {
 
     private void add(String service, NamedQueues named, String virtualHost, String user) {
         boolean isOwnUser = virtualHost.equals(own.virtualHost()) && user.equals(own.user());
-        for (String queue : named.read()) {
+        for (String queue : named.inputQueues()) {
             queues.merge(new QueueId(virtualHost, queue), QueueUsers.reader(service, user), QueueUsers::merge);
             if (isOwnUser) {
                 ownReads.add(queue);
             }
         }
-        named.written()
+        named.outputQueues()
                 .forEach(queue -> queues.merge(
                         new QueueId(virtualHost, queue), QueueUsers.writer(service, user), QueueUsers::merge));
     }
 
     /** Records that AION will not create a microservice's queues. */
     private void skip(String service, NamedQueues named, String virtualHost, boolean elsewhere, String reason) {
-        for (String queue : named.read()) {
+        for (String queue : named.inputQueues()) {
             skip(new QueueId(virtualHost, queue), QueueUsers.reader(service, ""), elsewhere, reason);
         }
-        named.written()
+        named.outputQueues()
                 .forEach(queue ->
                         skip(new QueueId(virtualHost, queue), QueueUsers.writer(service, ""), elsewhere, reason));
     }

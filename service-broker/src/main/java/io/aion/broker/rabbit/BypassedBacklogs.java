@@ -1,7 +1,7 @@
 package io.aion.broker.rabbit;
 
 import io.aion.broker.topology.HoldPlan;
-import io.aion.services.change.MovedEdges.Backlog;
+import io.aion.services.change.MovedEdges.BacklogReason;
 import io.aion.spring.Notices;
 import io.aion.topology.StuckQueue;
 import java.util.HashMap;
@@ -57,10 +57,10 @@ public final class BypassedBacklogs {
      * Returns the microservices that will not finish their backlog soon, because they are stalled or the backlog has
      * spilled to disk.
      */
-    Map<String, Backlog> backlogs(HoldPlan plan) {
-        Map<String, Backlog> all = new HashMap<>();
-        stuck.forEach(queue -> all.put(queue.service(), Backlog.STALLED));
-        plan.spilled().forEach(service -> all.put(service, Backlog.SPILLED));
+    Map<String, BacklogReason> backlogs(HoldPlan plan) {
+        Map<String, BacklogReason> all = new HashMap<>();
+        stuck.forEach(queue -> all.put(queue.service(), BacklogReason.STALLED));
+        plan.spilled().forEach(service -> all.put(service, BacklogReason.SPILLED));
         return all;
     }
 

@@ -162,7 +162,7 @@ final class SourceHold {
             return true;
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.
-        Map<String, Long> busy = plan.busy(moved.between(), file, clock.now().minus(COUNT_DELAY));
+        Map<String, Long> busy = plan.busy(moved.intermediates(), file, clock.now().minus(COUNT_DELAY));
         if (!hasLasted(Phase.DRAINING, COUNT_DELAY)) {
             backlogs = busy;
             return false;
@@ -312,7 +312,7 @@ final class SourceHold {
             // The exchange is named after the source, as in "after.camera".
             String name = Names.unescape(
                     sent.getExchange().substring(sent.getExchange().indexOf('.') + 1));
-            Microservice source = file.microservice(name).orElse(file.renamed().get(name));
+            Microservice source = file.microservice(name).orElse(file.servicesByFormerName().get(name));
             OutputRoutingKey key = OutputRoutingKey.parse(sent.getRoutingKey()).orElse(null);
             if (source == null || key == null) {
                 return Optional.of(new PublishTarget(exchange(), sent.getRoutingKey()));

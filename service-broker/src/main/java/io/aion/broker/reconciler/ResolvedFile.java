@@ -63,7 +63,7 @@ record ResolvedFile(ServicesFile file, Map<InstanceNumber, ResolvedLaunch> launc
     /** Returns the new names of renamed services that have a queue, by old name. */
     Map<String, String> renamed() {
         Map<String, String> renamed = new LinkedHashMap<>();
-        file.renamed().forEach((oldName, service) -> {
+        file.servicesByFormerName().forEach((oldName, service) -> {
             if (service.hasQueue()) {
                 renamed.put(oldName, service.name());
             }
@@ -73,7 +73,7 @@ record ResolvedFile(ServicesFile file, Map<InstanceNumber, ResolvedLaunch> launc
 
     Set<String> startedByKanban() {
         return file.microservices().values().stream()
-                .filter(InstanceRoutes::startedByKanban)
+                .filter(InstanceRoutes::isStartedByKanban)
                 .map(Microservice::name)
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -36,7 +36,7 @@ record FetchedFolders(Map<Path, Path> versions) {
         Map<Path, Path> versions = new LinkedHashMap<>();
         ProgramStore store = new ProgramStore(settings.home());
         for (Map.Entry<String, String> pin :
-                ProgramFolders.pinned(service, file.programs()).entrySet()) {
+                ProgramFolders.pinsOf(service, file.programs()).entrySet()) {
             if (ProgramFolders.copiedPath(pin.getKey()).isPresent()) {
                 continue; // such a folder is copied to its configured path, and needs no redirect
             }
@@ -45,7 +45,7 @@ record FetchedFolders(Map<Path, Path> versions) {
                 throw new IOException("its folder " + pin.getKey() + " from the master is not at " + version
                         + "; AION fetches it when the master is connected");
             }
-            versions.put(ProgramFolders.path(pin.getKey(), settings.home(), settings.servicesDir()), version);
+            versions.put(ProgramFolders.resolve(pin.getKey(), settings.home(), settings.servicesDir()), version);
         }
         return new FetchedFolders(versions);
     }

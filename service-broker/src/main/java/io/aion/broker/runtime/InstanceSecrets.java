@@ -77,7 +77,7 @@ final class InstanceSecrets {
     static String mask(String text, List<String> values) {
         String masked = Secrets.mask(text);
         for (String value : values) {
-            masked = masked.replace(value, Secrets.HIDDEN);
+            masked = masked.replace(value, Secrets.MASK);
         }
         return masked;
     }

@@ -32,7 +32,7 @@ public final class NodePreload {
     /** Returns whether the microservice may use one of aion-core's RabbitMQ clients. */
     public static boolean isNeeded(Microservice service) {
         return service.readyMade().isEmpty()
-                && (service.env().containsKey(NamedQueues.URL)
+                && (service.env().containsKey(NamedQueues.URL_VARIABLE)
                         || NamedQueues.of(service)
                                 .filter(named -> named.url().isEmpty())
                                 .isPresent());

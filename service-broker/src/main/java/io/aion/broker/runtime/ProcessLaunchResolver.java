@@ -1,10 +1,10 @@
 package io.aion.broker.runtime;
 
 import io.aion.broker.instances.Launchable;
-import io.aion.services.Expansion;
+import io.aion.services.VariableExpansion;
 import io.aion.services.Fault;
 import io.aion.services.Microservice;
-import io.aion.services.Neighbours;
+import io.aion.services.HostVariables;
 import io.aion.services.ServicesFile;
 import io.aion.services.split.SplitFile;
 import java.io.IOException;
@@ -69,7 +69,7 @@ public final class ProcessLaunchResolver implements LaunchResolver {
         if (url.isEmpty()) {
             return ResolvedLaunch.notReady(new Launchable.NotYet("RabbitMQ has no user for microservices yet"), queue);
         }
-        if (service.readyMadeProgram().isPresent() && !Files.isRegularFile(readyMadeRun)) {
+        if (service.builtInConnector().isPresent() && !Files.isRegularFile(readyMadeRun)) {
             return ResolvedLaunch.notReady(
                     new Launchable.Invalid("it is ready-made, but " + readyMadeRun + " does not exist; set"
                             + " aion.service-broker.ready-made-dir to the folder 'microservices' of AION"),
@@ -99,7 +99,7 @@ public final class ProcessLaunchResolver implements LaunchResolver {
 
     @Override
     public List<Fault> warnings(SplitFile split) {
-        return split.own().orElseThrow().microservices().values().stream()
+        return split.masterFile().orElseThrow().microservices().values().stream()
                 .filter(service -> !service.isRule())
                 .flatMap(service -> CyclePriority.warning(service, CyclePriority::isAllowed).stream())
                 .toList();
@@ -111,8 +111,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
         Map<String, String> all = new LinkedHashMap<>(baseVariables);
         // For each microservice that this one refers to, set the variable with its host. All of them run on this
         // machine.
-        Neighbours.referencedBy(file, service)
-                .forEach(other -> all.put(Neighbours.variable(other.name()), "127.0.0.1"));
+        HostVariables.referencedBy(file, service)
+                .forEach(other -> all.put(HostVariables.nameFor(other.name()), "127.0.0.1"));
         return Variables.of(
                 file,
                 service,
@@ -126,16 +126,16 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     }
 
     private Optional<List<String>> command(Microservice service, Path directory, Map<String, String> environment) {
-        if (service.readyMadeProgram().isPresent()) {
+        if (service.builtInConnector().isPresent()) {
             return Optional.of(
-                    List.of(readyMadeRun.toString(), service.readyMadeProgram().get()));
+                    List.of(readyMadeRun.toString(), service.builtInConnector().get()));
         }
         if (service.command().isEmpty()) {
             Path run = directory.resolve("run");
             return Files.isRegularFile(run) ? Optional.of(List.of(run.toString())) : Optional.empty();
         }
         List<String> command = new ArrayList<>();
-        service.command().forEach(part -> command.add(Expansion.expand(part, environment)));
+        service.command().forEach(part -> command.add(VariableExpansion.expand(part, environment)));
         return Optional.of(command);
     }
 

@@ -40,13 +40,13 @@ final class RabbitHost {
      * @param local replaces the host in a URL, as {@link #localize} does
      */
     static Map<String, String> localParts(Map<String, String> env, UnaryOperator<String> local) {
-        String configured = "amqp://" + env.getOrDefault(NamedQueues.ADDRESS, "");
+        String configured = "amqp://" + env.getOrDefault(NamedQueues.ADDRESS_VARIABLE, "");
         String replaced = local.apply(configured);
         if (replaced.equals(configured)) {
             return Map.of();
         }
         // Split only at the colon before the port, since an IPv6 address contains colons too.
         String[] parts = replaced.replaceFirst(SCHEME, "").split(":(?=\\d+$)", 2);
-        return Map.of(NamedQueues.ADDRESS, parts[0], "RMQ_PORT", parts.length > 1 ? parts[1] : "5672");
+        return Map.of(NamedQueues.ADDRESS_VARIABLE, parts[0], "RMQ_PORT", parts.length > 1 ? parts[1] : "5672");
     }
 }

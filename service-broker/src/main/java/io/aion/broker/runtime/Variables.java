@@ -2,7 +2,7 @@ package io.aion.broker.runtime;
 
 import io.aion.catalog.Trait;
 import io.aion.routes.InstanceRoutes;
-import io.aion.services.Expansion;
+import io.aion.services.VariableExpansion;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
 import io.aion.services.Secrets;
@@ -114,7 +114,7 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         }
         if (service.nextService().values().stream()
                 .flatMap(List::stream)
-                .anyMatch(next -> InstanceRoutes.of(file).devices().contains(next.device()))) {
+                .anyMatch(next -> InstanceRoutes.of(file).otherDevices().contains(next.device()))) {
             // A kanban may have to wait for an unreachable device, and is useless without its payloads.
             all.putIfAbsent("AION_PAYLOAD_KEEP", MAX_PAYLOAD_KEEP);
         }
@@ -128,7 +128,7 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         // Tell a sender of payloads if a payload has several readers. Tell a model connector to attach a snapshot if an
         // alarm is downstream.
         if (service.has(Trait.SENDS_PAYLOADS)) {
-            Map<String, Integer> readers = InstanceRoutes.of(file).readers(service, number);
+            Map<String, Integer> readers = InstanceRoutes.of(file).receiverCounts(service, number);
             if (readers.values().stream().anyMatch(count -> count > 1)) {
                 all.put("AION_READERS", JsonMapper.shared().writeValueAsString(readers));
             }
@@ -163,14 +163,14 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         List<String> used = new ArrayList<>();
         for (Map.Entry<String, String> own : service.env().entrySet()) {
             // Substitute secrets last, so that $(NAME) or $$ inside a secret is not expanded.
-            String value = files.fill(Expansion.expand(own.getValue(), all), used);
+            String value = files.fill(VariableExpansion.expand(own.getValue(), all), used);
             all.put(
                     own.getKey(),
                     own.getKey().equals(RABBITMQ_URL) ? shared.rabbit().apply(value) : value);
         }
         all.putAll(RabbitHost.localParts(all, shared.rabbit()));
         if (service.readyMade().isPresent()) {
-            all.put(ReadyMade.VARIABLE, settings(service.readyMade().get(), all, files, used));
+            all.put(ReadyMade.SETTINGS_VARIABLE, settings(service.readyMade().get(), all, files, used));
         }
         List<String> secrets = InstanceSecrets.values(all, used);
         return new Variables(all, hidden(all, secrets), secrets);
@@ -214,11 +214,11 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
     private static String settings(ReadyMade readyMade, Map<String, String> all, SecretFiles files, List<String> used)
             throws IOException {
         Map<String, String> filled = new LinkedHashMap<>();
-        for (Map.Entry<String, String> setting : readyMade.values().entrySet()) {
-            filled.put(setting.getKey(), files.fill(Expansion.expand(setting.getValue(), all), used));
+        for (Map.Entry<String, String> setting : readyMade.scalarValues().entrySet()) {
+            filled.put(setting.getKey(), files.fill(VariableExpansion.expand(setting.getValue(), all), used));
         }
         used.addAll(InstanceSecrets.values(filled, List.of()));
-        return readyMade.json(filled);
+        return readyMade.toJson(filled);
     }
 
     /** Returns a copy with some values replaced or added. Confidential variables stay confidential. */
@@ -238,8 +238,8 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         Set<String> hidden = new HashSet<>();
         all.forEach((name, value) -> {
             // The connector settings are always confidential, because JSON escapes could hide a secret from the search.
-            if (name.equals(ReadyMade.VARIABLE)
-                    || Secrets.hides(name, value)
+            if (name.equals(ReadyMade.SETTINGS_VARIABLE)
+                    || Secrets.containsSecret(name, value)
                     || secrets.stream().anyMatch(value::contains)) {
                 hidden.add(name);
             }

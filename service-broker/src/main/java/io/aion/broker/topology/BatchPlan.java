@@ -152,7 +152,7 @@ public final class BatchPlan {
             if (queue == null) {
                 actions.add(new DeleteExchange(MARK + name));
             } else if (isUnpacking(name, observed)
-                    || (desired.queues().containsKey(name) && !readerMatches(name, Microservice::takesBatches))) {
+                    || (desired.queues().containsKey(name) && !readerMatches(name, Microservice::acceptsBatches))) {
                 // The queue may hold batches that its reader can't unpack. If the queue is empty, remove the mark.
                 // Otherwise declare the second queue, which starts the unpacking. A count of 0 is trusted only if the
                 // queue reports a consumer or was already empty before countedBefore.
@@ -184,8 +184,8 @@ public final class BatchPlan {
     private void addShortcut(String sender, int number, Predicate<String> usable) {
         String fanout = FANOUT + Names.afterKey(sender, number);
         Set<Binding> bindings = new HashSet<>(Set.of(Binding.queue(fanout, "", Names.LOG_STREAM)));
-        for (Destination target : InstanceRoutes.of(file).targets(sender, Kanban.DEFAULT_KEY, number)) {
-            if (!target.local() || !takesBatchesNow(target.queue()) || !usable.test(target.queue())) {
+        for (Destination target : InstanceRoutes.of(file).destinations(sender, Kanban.DEFAULT_KEY, number)) {
+            if (!target.isLocal() || !takesBatchesNow(target.queue()) || !usable.test(target.queue())) {
                 return;
             }
             bindings.add(Binding.queue(fanout, "", target.queue()));
@@ -200,10 +200,10 @@ public final class BatchPlan {
     private boolean takesBatchesNow(String queue) {
         return readerMatches(
                         queue,
-                        reader -> reader.takesBatches()
+                        reader -> reader.acceptsBatches()
                                 && !reader.inMemory()
                                 && !reader.multiple()
-                                && !InstanceRoutes.startedByKanban(reader))
+                                && !InstanceRoutes.isStartedByKanban(reader))
                 && observed.queues().get(queue) instanceof ObservedQueue there
                 && there.queue().equals(desired.queues().get(queue))
                 && observed.queues().keySet().stream()

@@ -146,7 +146,7 @@ public final class HoldPlan {
                         .filter(_ -> queue.emptySince()
                                 .filter(empty -> !empty.isAfter(since))
                                 .isEmpty())
-                        .map(unit -> file.renamed().get(unit.service()) instanceof Microservice renamed
+                        .map(unit -> file.servicesByFormerName().get(unit.service()) instanceof Microservice renamed
                                 ? renamed.name()
                                 : unit.service())
                         .filter(service -> between.contains(service)

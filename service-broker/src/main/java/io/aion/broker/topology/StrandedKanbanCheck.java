@@ -40,7 +40,7 @@ public final class StrandedKanbanCheck {
     private static boolean remains(ServicesFile file, Unit unit) {
         Microservice service = file.microservices().get(unit.service());
         return (service != null && service.hasQueue() && unit.number() <= service.scale())
-                || (file.renamed().get(unit.service()) instanceof Microservice successor && successor.hasQueue());
+                || (file.servicesByFormerName().get(unit.service()) instanceof Microservice successor && successor.hasQueue());
     }
 
     private static Fault warning(String service, long kanban) {

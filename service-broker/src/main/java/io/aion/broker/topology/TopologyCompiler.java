@@ -71,7 +71,7 @@ public final class TopologyCompiler {
 
     private static Map<String, Successor> renamed(ServicesFile file) {
         Map<String, Successor> renamed = new LinkedHashMap<>();
-        file.renamed().forEach((oldName, service) -> {
+        file.servicesByFormerName().forEach((oldName, service) -> {
             if (service.hasQueue()) {
                 renamed.put(oldName, new Successor(service.name(), service.scale()));
             }
@@ -96,7 +96,7 @@ public final class TopologyCompiler {
         }
         String direct = Names.beforeExchange(service.name());
         exchange(direct, Exchange.DIRECT, Names.UNROUTED);
-        if (InstanceRoutes.startedByKanban(service)) {
+        if (InstanceRoutes.isStartedByKanban(service)) {
             queue(Names.activationQueue(service.name()), QueueKind.HINT);
         }
         for (int number = 1; number <= service.scale(); number++) {
@@ -126,8 +126,8 @@ public final class TopologyCompiler {
             service.nextService().keySet().forEach(key -> addEdges(service, key));
             // Some outputs of built-in rules are delivered only if nextService lists their key. Bind these keys even
             // without an entry, so that they never fall back to 'default'.
-            service.keysOnRequest().stream().sorted().forEach(key -> addEdges(service, key));
-            routes.devices().forEach(device -> addDeviceRoute(service, device));
+            service.optInKeys().stream().sorted().forEach(key -> addEdges(service, key));
+            routes.otherDevices().forEach(device -> addDeviceRoute(service, device));
             if (!service.nextService().containsKey(Kanban.DEFAULT_KEY)) {
                 // Without a default entry, a kanban with the default key ends its flow and must not count as unrouted.
                 // Route it to the log. Bind each instance number instead of a wildcard, because a removed instance may
@@ -154,15 +154,15 @@ public final class TopologyCompiler {
                 // exchange.
                 bindings.add(Binding.queue(source, pattern, Names.LOG_STREAM));
             }
-            for (Destination target : routes.entry(service, key, number)) {
-                if (!target.local()) {
+            for (Destination target : routes.destinationsOfEntry(service, key, number)) {
+                if (!target.isLocal()) {
                     queue(target.queue(), QueueKind.SHARED);
                     // The normal queue may still hold kanban from before the route became urgent.
                     queue(target.withNormalPriority().queue(), QueueKind.SHARED);
                 }
                 bindings.add(Binding.queue(source, pattern, target.queue()));
                 Microservice receiver = file.microservices().get(target.service());
-                if (target.local() && receiver != null && needsHint(receiver, target.number())) {
+                if (target.isLocal() && receiver != null && needsHint(receiver, target.instanceNumber())) {
                     bindings.add(Binding.queue(source, pattern, Names.activationQueue(target.service())));
                 }
             }
@@ -181,7 +181,7 @@ public final class TopologyCompiler {
 
     /** Returns whether a kanban could start the instance or another copy of it. */
     private boolean needsHint(Microservice service, int number) {
-        return InstanceRoutes.startedByKanban(service)
+        return InstanceRoutes.isStartedByKanban(service)
                 && (service.multiple() || !running.contains(new Names.Instance(service.name(), number)));
     }
 

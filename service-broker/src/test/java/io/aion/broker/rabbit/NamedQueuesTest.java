@@ -231,7 +231,7 @@ class NamedQueuesTest {
         apply(yaml);
         List<String> named = NamedHosts.file(yaml).microservices().values().stream()
                 .flatMap(service -> NamedQueues.of(service).stream())
-                .flatMap(queues -> Stream.concat(queues.read().stream(), queues.written().stream()))
+                .flatMap(queues -> Stream.concat(queues.inputQueues().stream(), queues.outputQueues().stream()))
                 .distinct()
                 .toList();
         assertThat(named).hasSize(5);

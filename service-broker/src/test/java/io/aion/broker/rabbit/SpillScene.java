@@ -74,7 +74,7 @@ final class SpillScene implements AutoCloseable {
         file = ServicesParser.parse(services.getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
                 .orElseThrow()
-                .following(file);
+                .withRenamesOf(file);
         owner.setDesired(file);
         soon("the file is in place", () -> owner.status().inPlace());
     }

@@ -267,14 +267,14 @@ class TopologyPlanPropertyTest {
     private static Set<String> expected(ServicesFile file, String service, String[] named, int number) {
         InstanceRoutes routes = InstanceRoutes.of(file);
         if (named.length == 2) {
-            String queue = routes.devices().contains(named[1]) ? Names.deviceQueue(named[1]) : Names.UNROUTED;
+            String queue = routes.otherDevices().contains(named[1]) ? Names.deviceQueue(named[1]) : Names.UNROUTED;
             boolean passesOn = !Objects.requireNonNull(file.microservices().get(service))
                     .nextService()
                     .isEmpty();
             return passesOn ? Set.of(queue, Names.LOG_STREAM) : Set.of(Names.LOG_STREAM);
         }
         String key = named[0];
-        Set<String> queues = routes.targets(service, key, number).stream()
+        Set<String> queues = routes.destinations(service, key, number).stream()
                 .map(Destination::queue)
                 .collect(Collectors.toCollection(HashSet::new));
         if (queues.isEmpty() && !routes.endsFlow(service, key)) {

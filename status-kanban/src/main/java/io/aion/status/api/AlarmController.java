@@ -2,7 +2,7 @@ package io.aion.status.api;
 
 import io.aion.catalog.Trait;
 import io.aion.lists.LimitsFile;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.ListedAlarm;
 import io.aion.rules.MachineId;
 import io.aion.rules.OperatorAction;
@@ -174,7 +174,7 @@ public final class AlarmController {
                     user,
                     millis,
                     text("reason", request.reason()));
-            String id = sender.send(rule.name(), target.getKey(), command.kanban());
+            String id = sender.send(rule.name(), target.getKey(), command.toKanban());
             // The kanban starts a new flow, so its ID is also the flow's ID.
             board.sentByHand(new Instance(rule.name(), target.getKey()), id, id);
             ids.add(id);
@@ -192,7 +192,7 @@ public final class AlarmController {
     public List<KeptEntry> kept(@PathVariable String service) {
         return file.current().microservice(service).filter(Microservice::isRule).stream()
                 .flatMap(AlarmController::numbers)
-                .flatMap(number -> read(service, number, Rule::kept)
+                .flatMap(number -> read(service, number, Rule::keptFields)
                         .map(item -> new KeptEntry(number, item.by(), item.fields(), item.changed())))
                 .toList();
     }
@@ -227,7 +227,7 @@ public final class AlarmController {
      * instance's own, so that its values have the types that the instance uses.
      */
     private List<Map.Entry<Integer, Map<String, Object>>> targets(Microservice rule, Kind kind, AlarmRequest request) {
-        boolean perTag = LimitsFile.namedBy(rule).isPresent();
+        boolean perTag = LimitsFile.configuredPath(rule).isPresent();
         // Unless it names a single tag, 'forget' needs no listed alarm and goes to every instance. Any other request
         // goes only to the instances that list a matching alarm.
         boolean wholeGroup = kind == Kind.FORGET && !(perTag && namesTag(rule, request));
@@ -276,9 +276,9 @@ public final class AlarmController {
         // high".
         return group -> {
             String names = group.values().stream().map(value -> value + ", ").collect(Collectors.joining());
-            String machine = group.get(Limits.MACHINE) instanceof Object name ? name + ", " : "";
+            String machine = group.get(LimitTable.MACHINE_FIELD) instanceof Object name ? name + ", " : "";
             String rest = names.substring(machine.length());
-            return Stream.of(names, rest, MachineId.connector(machine) + ", " + rest)
+            return Stream.of(names, rest, MachineId.connectorOf(machine) + ", " + rest)
                     .anyMatch(item -> item.startsWith(request.value() + ", "));
         };
     }
@@ -291,8 +291,8 @@ public final class AlarmController {
         boolean named =
                 request.by() == null ? request.value() != null : !request.by().isEmpty();
         boolean perMachine =
-                LimitsFile.namedBy(rule).isPresent() || !rule.setting("when").isEmpty();
-        String fallback = named && perMachine ? Limits.MACHINE : null;
+                LimitsFile.configuredPath(rule).isPresent() || !rule.setting("when").isEmpty();
+        String fallback = named && perMachine ? LimitTable.MACHINE_FIELD : null;
         if (!(rule.readyMade().orElseThrow().settings().getOrDefault("by", fallback) instanceof String field)) {
             if (request.value() != null) {
                 throw ProblemException.badRequest("'" + rule.name() + "' has no 'by', so it takes no value");
@@ -311,12 +311,12 @@ public final class AlarmController {
 
     private static long shelveMillis(AlarmRequest request) {
         String text = text("duration", request.duration());
-        Duration length = TimeSpans.RULE.problem(text).isEmpty() ? TimeSpans.read(text) : Duration.ZERO;
+        Duration length = TimeSpans.FORMAT.problem(text).isEmpty() ? TimeSpans.parse(text) : Duration.ZERO;
         if (length.isZero()
-                || length.compareTo(OperatorAction.MAX_SHELVED) > 0
+                || length.compareTo(OperatorAction.MAX_SHELVE_DURATION) > 0
                 || text("reason", request.reason()).isBlank()) {
             throw ProblemException.badRequest("shelving needs a 'reason', and a 'duration' such as 30m or 8h, up to "
-                    + TimeSpans.write(OperatorAction.MAX_SHELVED));
+                    + TimeSpans.format(OperatorAction.MAX_SHELVE_DURATION));
         }
         return length.toMillis();
     }

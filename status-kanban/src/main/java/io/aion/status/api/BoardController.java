@@ -81,7 +81,7 @@ public final class BoardController {
                 .forEach((rule, result) -> all.add(new RuleCoverage(
                         rule,
                         result.limits(),
-                        result.checked(),
+                        result.checkedCount(),
                         result.blind().stream().limit(200).toList())));
         return all;
     }

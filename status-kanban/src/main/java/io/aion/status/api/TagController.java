@@ -69,7 +69,7 @@ public final class TagController {
         // Only the microservice's own tag list counts. A rule does not inherit the units of its senders, because it may
         // have converted the values.
         Map<String, String> units = source.readyMade()
-                .map(reader -> TagList.units(rules.servicesDir(), reader))
+                .map(reader -> TagList.readUnits(rules.servicesDir(), reader))
                 .orElse(Map.of());
         // A rule is driven by its input, so it may be silent for as long as its senders. The exception is a window
         // rule, which sends by the clock.
@@ -87,9 +87,9 @@ public final class TagController {
     /** Returns the ranges in an alarm rule's limit list, and the comparisons in its {@code when} condition. */
     private Stream<TagLimit> limits(Microservice rule, String machine) {
         return Stream.concat(
-                        rules.limits(rule.name()).of(machine).stream()
+                        rules.limits(rule.name()).limitsOf(machine).stream()
                                 .filter(limit -> !limit.terms().isDiscrete()),
-                        TagValues.comparedIn(rule.setting("when")).stream())
+                        TagValues.limitsInCondition(rule.setting("when")).stream())
                 .map(limit -> new TagLimit(rule.name(), limit.field(), finite(limit.low()), finite(limit.high())));
     }
 

@@ -200,7 +200,7 @@ public final class Board {
      */
     public void batched(FinishedKanban record, long offset, long now) {
         for (Destination target : targetsOfEdge.getOrDefault(new Edge(record.instance(), record.key()), List.of())) {
-            queue(new Instance(target.service(), target.number()))
+            queue(new Instance(target.service(), target.instanceNumber()))
                     .ifPresent(queue -> queue.batches.sent(offset, record.id(), now));
         }
     }
@@ -373,18 +373,18 @@ public final class Board {
         }
         List<Destination> targets = targetsOfEdge.computeIfAbsent(
                 new Edge(record.instance(), record.key()),
-                _ -> routes.targets(record.service(), record.key(), record.number()));
+                _ -> routes.destinations(record.service(), record.key(), record.number()));
         for (Destination target : targets) {
             unlogged.logged(target.service(), record.id());
         }
         forgetFormerRoutes(now);
         for (InstanceRoutes old : formerRoutes) {
-            List<Destination> former = old.targets(record.service(), record.key(), record.number());
+            List<Destination> former = old.destinations(record.service(), record.key(), record.number());
             targets = targets.stream().filter(former::contains).toList();
         }
         for (Destination target : targets) {
-            if (target.local()) {
-                Instance instance = new Instance(target.service(), target.number());
+            if (target.isLocal()) {
+                Instance instance = new Instance(target.service(), target.instanceNumber());
                 expected.expect(instance, record.id(), record.sent(), now);
                 cycles.sentTo(instance, record.id(), record.sent(), now);
                 if (queues.get(instance) instanceof QueueHealth queue) {

@@ -102,9 +102,9 @@ final class QueueHealth {
         // A camera reports as an outage that "a later service" is too slow. Find that service, to put its name into the
         // text. A camera with N readers has 2N frames in flight, so a reader with more than N frames in its queue is
         // slow.
-        var readers = routes.targets(instance.service(), "", instance.number());
+        var readers = routes.destinations(instance.service(), "", instance.number());
         String slow = readers.stream()
-                .filter(next -> queues.get(new Instance(next.service(), next.number())) instanceof QueueHealth queue
+                .filter(next -> queues.get(new Instance(next.service(), next.instanceNumber())) instanceof QueueHealth queue
                         && queue.count.waiting() > readers.size())
                 .map(next -> next.service())
                 .collect(Collectors.joining(" or "));

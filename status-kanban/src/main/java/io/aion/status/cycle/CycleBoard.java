@@ -36,7 +36,7 @@ public final class CycleBoard {
                 continue;
             }
             Cycle cycle = service.cycle().get();
-            boolean source = !routes.receives(service);
+            boolean source = !routes.hasLocalSender(service);
             for (int number = 1; number <= service.scale() && next.size() < MAX_INSTANCES; number++) {
                 Instance instance = new Instance(service.name(), number);
                 CycleMeter old = meters.get(instance);

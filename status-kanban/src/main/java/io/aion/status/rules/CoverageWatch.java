@@ -71,7 +71,7 @@ public final class CoverageWatch {
         if (Math.abs(clock.millis() - computedAt) >= MAX_AGE) {
             computedAt = clock.millis();
             latest = new TreeMap<>(file.current().microservices().values().stream()
-                    .filter(service -> LimitsFile.namedBy(service).isPresent())
+                    .filter(service -> LimitsFile.configuredPath(service).isPresent())
                     .collect(Collectors.toMap(Microservice::name, this::compute)));
             ranges.keySet().retainAll(latest.keySet());
             blindSince.keySet().retainAll(latest.keySet());
@@ -104,7 +104,7 @@ public final class CoverageWatch {
                 // The service broker polls only the list of stuck queues. So report the problem there, as an outage of
                 // instance 1 with no queue figures.
                 String text = "%d of %d limits are checked. %s. See: aionctl get alarms"
-                        .formatted(coverage.checked(), coverage.limits(), summary);
+                        .formatted(coverage.checkedCount(), coverage.limits(), summary);
                 all.add(new StuckQueue(rule, 1, duration, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text));
             }
         });
@@ -136,8 +136,8 @@ public final class CoverageWatch {
                 .flatMap(read -> read.orElse(List.of()).stream())
                 .toList();
         List<String> expected = new SourceGraph(file.current())
-                .machines(rule, reader -> LimitsReader.machines(rules.servicesDir(), reader));
-        return Coverage.of(rules.limits(rule.name()), readings, expected, ranges(rule)::unreachable, computedAt);
+                .expectedMachines(rule, reader -> LimitsReader.readMachineNames(rules.servicesDir(), reader));
+        return Coverage.of(rules.limits(rule.name()), readings, expected, ranges(rule)::unreachableSides, computedAt);
     }
 
     private TagRanges ranges(Microservice rule) {

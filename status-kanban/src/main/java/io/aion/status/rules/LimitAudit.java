@@ -2,7 +2,7 @@ package io.aion.status.rules;
 
 import io.aion.rules.Limit;
 import io.aion.rules.LimitTerms;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.spring.AionHome;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.audit.AuditEntry;
@@ -36,7 +36,7 @@ final class LimitAudit {
 
     private final Path folder;
     private final AuditLog audit;
-    private final Map<String, Limits> recorded = new HashMap<>();
+    private final Map<String, LimitTable> recorded = new HashMap<>();
 
     LimitAudit(AionHome home, Clock clock) {
         folder = home.root().resolve("audit");
@@ -44,9 +44,9 @@ final class LimitAudit {
     }
 
     /** Records the differences between a file's current limits and its previous ones. */
-    void record(String name, Limits limits) {
+    void record(String name, LimitTable limits) {
         // Skip a file that has errors, or is unchanged since the last call.
-        if (!limits.complete() || limits.equals(recorded.put(name, limits))) {
+        if (!limits.isComplete() || limits.equals(recorded.put(name, limits))) {
             return;
         }
         Properties current = new Properties();
@@ -102,8 +102,8 @@ final class LimitAudit {
         LimitTerms terms = limit.terms();
         // A limit that depends on other tags, or tests for a single value, is shown as its condition instead of as low
         // and high.
-        String sides = terms.tags().findAny().isPresent() || terms.isDiscrete()
-                ? ", " + limit.trigger() + (terms.hysteresis().signum() > 0 ? ", hysteresis " + terms.hysteresis() : "")
+        String sides = terms.referencedTags().findAny().isPresent() || terms.isDiscrete()
+                ? ", " + limit.triggerText() + (terms.hysteresis().signum() > 0 ? ", hysteresis " + terms.hysteresis() : "")
                 : side("low", limit.low(), limit.lowOver()) + side("high", limit.high(), limit.highOver());
         return sides.isEmpty()
                 ? "off"

@@ -2,7 +2,7 @@ package io.aion.status.rules;
 
 import io.aion.lists.LimitsFile;
 import io.aion.lists.LimitsReader;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.services.Microservice;
 import io.aion.status.rules.group.RuleTrouble;
 import io.aion.status.rules.plan.RuleDefinition;
@@ -34,7 +34,7 @@ final class LimitFiles {
      * @param wholeLines the number of complete lines in the last valid version, to detect a partly saved file
      * @param trouble the error in this version, or empty if it is valid
      */
-    private record LoadedLimits(String stamp, Limits limits, int wholeLines, String trouble) {}
+    private record LoadedLimits(String stamp, LimitTable limits, int wholeLines, String trouble) {}
 
     private final Path folder;
     private final Map<String, LoadedLimits> files = new ConcurrentHashMap<>();
@@ -50,11 +50,11 @@ final class LimitFiles {
     }
 
     /** Returns a rule's current limits, loading its file on first use. */
-    Limits of(Microservice rule) {
-        return LimitsFile.namedBy(rule)
-                .map(name -> files.computeIfAbsent(name, _ -> read(name, Limits.NONE, 0))
+    LimitTable of(Microservice rule) {
+        return LimitsFile.configuredPath(rule)
+                .map(name -> files.computeIfAbsent(name, _ -> read(name, LimitTable.NONE, 0))
                         .limits())
-                .orElse(Limits.NONE);
+                .orElse(LimitTable.NONE);
     }
 
     /**
@@ -88,18 +88,18 @@ final class LimitFiles {
         return rule.readyMade().settings().getOrDefault("limits", "").toString();
     }
 
-    private LoadedLimits read(String name, Limits before, int wholeLines) {
+    private LoadedLimits read(String name, LimitTable before, int wholeLines) {
         String stamp = stamp(name);
         LimitsFile file = LimitsReader.read(folder, name);
         file.checkTruncation(wholeLines);
         if (file.errors().isEmpty()) {
             LOG.info("{} is in effect", name);
-            return new LoadedLimits(stamp, file.limits(), file.completeLines(), "");
+            return new LoadedLimits(stamp, file.limits(), file.completeLineCount(), "");
         }
         // Use the valid rows of a faulty file only if there is no earlier version without errors.
-        boolean keepOld = before.complete() || file.limits().byMachine().isEmpty();
+        boolean keepOld = before.isComplete() || file.limits().byMachine().isEmpty();
         String trouble = file.errors().getFirst() + "; "
-                + (before.complete() ? "the limits from before stay in effect" : "only rows that are right count");
+                + (before.isComplete() ? "the limits from before stay in effect" : "only rows that are right count");
         LOG.error("{}", trouble);
         return new LoadedLimits(stamp, keepOld ? before : file.limits(), wholeLines, trouble);
     }

@@ -4,7 +4,7 @@ import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
 import io.aion.cache.Payloads;
 import io.aion.messaging.BrokerAddress;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
 import io.aion.services.ServicesFile;
@@ -159,12 +159,12 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /** Returns the limits that a rule checks now. */
-    public Limits limits(String rule) {
+    public LimitTable limits(String rule) {
         return rules.stream()
                 .filter(one -> one.instance().service().equals(rule))
                 .map(one -> one.context().limits())
                 .findAny()
-                .orElse(Limits.NONE);
+                .orElse(LimitTable.NONE);
     }
 
     /** Returns the folder with the lists of tags and limits. */

@@ -1,6 +1,6 @@
 package io.aion.status.rules;
 
-import io.aion.rules.Erasure;
+import io.aion.rules.ErasureFilter;
 import io.aion.services.Microservice;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
@@ -28,7 +28,7 @@ public final class StateErasure {
     }
 
     /** Returns the filter that selects what to erase from the named rule's state. The filter is not thread-safe. */
-    public Erasure forRule(String rule) {
+    public ErasureFilter forRule(String rule) {
         Span span = criteria.span();
         if (span == null) {
             // The request names a person.

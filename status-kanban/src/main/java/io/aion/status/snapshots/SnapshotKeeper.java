@@ -118,7 +118,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                 .filter(service -> service.readyMade()
                         .filter(readyMade -> readyMade.name().equals(stored.kind()))
                         .isPresent())
-                .map(current::rule)
+                .map(current::createRule)
                 .ifPresent(rule -> {
                     stored.entries().forEach(state::put);
                     state.apply(rule.start(state, at));

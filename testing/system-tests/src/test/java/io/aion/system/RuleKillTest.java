@@ -12,9 +12,9 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleInput;
-import io.aion.rules.RuleRun;
+import io.aion.rules.RuleRunner;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.testing.OnRabbitMq;
@@ -72,9 +72,9 @@ class RuleKillTest {
     private final List<Map<String, ?>> expectedAlarms = new ArrayList<>();
 
     private long time = System.currentTimeMillis();
-    private final RuleRun toBar = inMemory("to-bar");
-    private final RuleRun window = inMemory("rows");
-    private final RuleRun alarm = inMemory("alarms");
+    private final RuleRunner toBar = inMemory("to-bar");
+    private final RuleRunner window = inMemory("rows");
+    private final RuleRunner alarm = inMemory("alarms");
 
     @Test
     void killsChangeNoRowAndNoAlarm() {
@@ -117,15 +117,15 @@ class RuleKillTest {
                     .getFirst()
                     .kanban();
             RuleInput bar = new RuleInput(computed, "", time, time);
-            window.receive(bar, time).stream().map(Output::metadata).forEach(expectedRows::add);
-            alarm.receive(bar, time).stream().map(Output::metadata).forEach(expectedAlarms::add);
+            window.receive(bar, time).stream().map(RuleOutput::metadata).forEach(expectedRows::add);
+            alarm.receive(bar, time).stream().map(RuleOutput::metadata).forEach(expectedAlarms::add);
         }
     }
 
-    private RuleRun inMemory(String name) {
+    private RuleRunner inMemory(String name) {
         ServicesFile file = ServicesParser.parse(SERVICES.getBytes(UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
-        return new RuleRun(file.rule(file.microservice(name).orElseThrow()), Map.of(), time);
+        return new RuleRunner(file.createRule(file.microservice(name).orElseThrow()), Map.of(), time);
     }
 }

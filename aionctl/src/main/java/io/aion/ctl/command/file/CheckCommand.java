@@ -28,8 +28,8 @@ public final class CheckCommand extends Subcommand {
     @Override
     public Integer call() {
         LocalServicesFile file = fileParameter.read(env());
-        ServicesFile services = file.parsed().split().overview();
-        CsvListValidator.validate(env(), file.folder(), file.parsed().split());
+        ServicesFile services = file.parsed().splitFile().overview();
+        CsvListValidator.validate(env(), file.folder(), file.parsed().splitFile());
         int serviceCount = services.microservices().size();
         env().println(Table.printable(InputFile.displayName(file.path().toString())) + " has no errors: " + serviceCount
                 + (serviceCount == 1 ? " microservice" : " microservices"));
@@ -38,10 +38,10 @@ public final class CheckCommand extends Subcommand {
                         service.readyMade().isEmpty() || !service.command().isEmpty())
                 .map(Microservice::name)
                 .toList();
-        printUnchecked("whether these secrets are there", file.parsed().secrets());
+        printUnchecked("whether these secrets are there", file.parsed().secretNames());
         printUnchecked(
                 "whether these workers have joined, or are nodes of a cluster",
-                file.parsed().nodes());
+                file.parsed().targetNodes());
         printUnchecked("whether the programs of these are installed", servicesWithProgram);
         // A microservice blocks alarms if its full queue would stall the kanban that an alarm rule needs.
         List<String> alarmBlockers = new Backpressure(services).alarmBlockers();

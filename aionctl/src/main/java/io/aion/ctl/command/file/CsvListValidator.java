@@ -68,8 +68,8 @@ final class CsvListValidator {
         ignoredColumns.values().removeIf(List::isEmpty);
         ignoredColumns.forEach((name, columns) ->
                 messages.add(name + ": warning: AION ignores these columns: " + String.join(", ", columns)));
-        splitFile.own().ifPresent(ownFile -> messages.addAll(new ScreenWarnings(folder, ownFile).list()));
-        splitFile.workers().values().forEach(part -> messages.addAll(new ScreenWarnings(folder, part.file()).list()));
+        splitFile.masterFile().ifPresent(ownFile -> messages.addAll(new ScreenWarnings(folder, ownFile).list()));
+        splitFile.workerParts().values().forEach(part -> messages.addAll(new ScreenWarnings(folder, part.file()).list()));
         messages.forEach(fault -> env.printErr(Table.printable(fault)));
         if (!firstInvalidList.isEmpty()) {
             throw new CommandFailedException(ExitCode.WRONG_FILE, firstInvalidList + " has errors");
@@ -80,10 +80,10 @@ final class CsvListValidator {
     private static Optional<ListFile> parseList(Path folder, String name, Microservice service, ServicesFile file)
             throws IOException {
         ReadyMade readyMade = service.readyMade().orElseThrow();
-        if (LimitsFile.namedBy(service).isPresent()) {
+        if (LimitsFile.configuredPath(service).isPresent()) {
             LimitsFile limits = LimitsFile.of(name, Files.readAllBytes(folder.resolve(name)));
             namesSentTo(service, file, folder).ifPresent(limits::warnOfUnknownNames);
-            limits.warnOfTypes(TagRanges.of(folder, file, service));
+            limits.warnOfTypeMismatches(TagRanges.of(folder, file, service));
             return Optional.of(limits);
         }
         if (!readyMade.has(Trait.REACHES_MACHINE)) {
@@ -92,7 +92,7 @@ final class CsvListValidator {
         byte[] content = Files.readAllBytes(folder.resolve(name));
         // The file that the setting "machines" names is the machine list. Any other file is a tag list.
         return readyMade.settings().get("machines") instanceof String path
-                        && NamedFiles.normalize(path.replace("$(" + NamedFiles.VARIABLE + ")", "."))
+                        && NamedFiles.normalize(path.replace("$(" + NamedFiles.DIR_VARIABLE + ")", "."))
                                 .anyMatch(name::equals)
                 ? Optional.of(MachineList.of(name, content, readyMade))
                 : Optional.of(TagList.of(name, content, readyMade));
@@ -114,7 +114,7 @@ final class CsvListValidator {
                 return Optional.empty();
             }
             names.add(senderName);
-            sender.readyMade().orElseThrow().values().forEach((path, value) -> {
+            sender.readyMade().orElseThrow().scalarValues().forEach((path, value) -> {
                 names.addAll(List.of(path.split("\\.")));
                 if (path.startsWith("units.")) {
                     names.add(value);

@@ -48,7 +48,7 @@ final class CycleGoalWarnings {
         }
         List<String> lines = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
-            boolean isReceiver = InstanceRoutes.of(file).receives(service);
+            boolean isReceiver = InstanceRoutes.of(file).hasLocalSender(service);
             service.cycle()
                     .flatMap(cycle -> warning(cycle, !isReceiver, bestResults.items())
                             .map(warning -> isReceiver && !service.inMemory() && cycle.micros() < IN_MEMORY_THRESHOLD_MICROS

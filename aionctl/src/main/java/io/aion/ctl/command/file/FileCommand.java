@@ -41,7 +41,7 @@ abstract class FileCommand extends AionCommand {
         // Parse only if necessary: loading the parser takes longer than the rest of the command.
         if (folder.isPresent() && text.contains("machines")) {
             OfflineFile parsed = OfflineFile.read(text.getBytes(StandardCharsets.UTF_8), name, Set.of());
-            CsvListValidator.validate(env(), folder.get(), parsed.split());
+            CsvListValidator.validate(env(), folder.get(), parsed.splitFile());
         }
         FileChange change = new FileChange(env(), output, name, text, folder);
         change.announceFiles(api);

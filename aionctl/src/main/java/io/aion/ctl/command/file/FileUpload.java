@@ -71,7 +71,7 @@ record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles
         }
         // AION responds with the hashes of the files that it lacks.
         Set<String> missingHashes = Set.copyOf(
-                api.send("POST", "/api/file/uploads", "text/plain", new String(manifest.text(), StandardCharsets.UTF_8))
+                api.send("POST", "/api/file/uploads", "text/plain", new String(manifest.toBytes(), StandardCharsets.UTF_8))
                         .texts());
         return Optional.of(new FileUpload(
                 folder,

@@ -38,7 +38,7 @@ public record LocalServicesFile(Path path, OfflineFile parsed) {
         byte[] content =
                 InputFile.read(env, path.toString(), ExitCode.WRONG_FILE).getBytes(StandardCharsets.UTF_8);
         OfflineFile parsed = OfflineFile.read(content, name, workers);
-        reportFaults(env, name, parsed.split().faults());
+        reportFaults(env, name, parsed.splitFile().faults());
         return new LocalServicesFile(path, parsed);
     }
 

@@ -40,7 +40,7 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                             + ShowItem.Repeat.MAX_CURVES + " (write 'value' instead of 'curve', and add {tags: " + name
                             + "} for the trends)"));
             Stream.concat(
-                            page.curves().stream().map(ShowItem.FieldPath::service),
+                            page.curveFields().stream().map(ShowItem.FieldPath::service),
                             ShowItem.ofType(ShowItem.Tags.class, page.show()).stream()
                                     .map(ShowItem.Tags::service))
                     .distinct()
@@ -78,6 +78,6 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                 reader.readyMade().map(readyMade -> readyMade.settings().get("machines")).orElse("");
         return machinesSetting instanceof Map<?, ?> inlineMachines
                 ? inlineMachines.size()
-                : LimitsReader.machines(folder, reader).size();
+                : LimitsReader.readMachineNames(folder, reader).size();
     }
 }

@@ -118,7 +118,7 @@ public final class GetKanbanCommand extends ShowCommand {
         PersonalDataNote.print(
                 env(),
                 OfflineFile.readAccepted(servicesYml, "services.yml", Set.of())
-                        .split()
+                        .splitFile()
                         .overview(),
                 writer.senders());
         if (!warning(api).isEmpty()) {

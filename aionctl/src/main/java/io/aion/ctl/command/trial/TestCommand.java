@@ -53,13 +53,13 @@ public final class TestCommand extends Subcommand {
     @Override
     public Integer call() {
         LocalServicesFile file = fileParameter.read(env());
-        SplitFile splitFile = file.parsed().split();
-        Wiring wiring = new Wiring(splitFile.overview(), splitFile.workers().keySet()).withLimits(file::folder);
+        SplitFile splitFile = file.parsed().splitFile();
+        Wiring wiring = new Wiring(splitFile.overview(), splitFile.workerParts().keySet()).withLimits(file::folder);
         String testFileName = TestFile.pathFor(file.path()).toString();
         Faults faults = new Faults(testFileName);
         byte[] content = InputFile.read(env(), testFileName, ExitCode.WRONG_FILE).getBytes(StandardCharsets.UTF_8);
         List<TestCase> tests = TestFile.read(content, file.folder(), wiring, faults);
-        LocalServicesFile.reportFaults(env(), testFileName, faults.inOrder());
+        LocalServicesFile.reportFaults(env(), testFileName, faults.sorted());
         List<Result> results = new ArrayList<>();
         try (ProgramManager programs = waitOption.createPrograms(env(), wiring, file.folder())) {
             for (TestCase test : tests) {

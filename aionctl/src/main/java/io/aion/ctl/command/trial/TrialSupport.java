@@ -36,15 +36,15 @@ final class TrialSupport {
         Set<String> workers = device.map(Set::of).orElse(Set.of());
         return wiringOf(
                 OfflineFile.readAccepted(yamlText.getBytes(StandardCharsets.UTF_8), "services.yml", workers)
-                        .split(),
+                        .splitFile(),
                 device);
     }
 
     /** Returns the pipeline of the given worker, or of this device if no worker is given. */
     static Wiring wiringOf(SplitFile splitFile, Optional<String> device) {
-        ServicesFile file = device.map(splitFile.workers()::get)
+        ServicesFile file = device.map(splitFile.workerParts()::get)
                 .map(DevicePart::file)
-                .or(splitFile::own)
+                .or(splitFile::masterFile)
                 .orElseThrow(() -> new CommandFailedException(
                         ExitCode.WRONG_FILE,
                         "the file in effect has errors: " + splitFile.faults().getFirst()));

@@ -128,7 +128,7 @@ public final class TryCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         LocalServicesFile changedFile =
                 LocalServicesFile.load(env(), file, deviceOption.name().map(Set::of).orElse(Set.of()));
-        Wiring newWiring = TrialSupport.wiringOf(changedFile.parsed().split(), deviceOption.name()).withLimits(changedFile::folder);
+        Wiring newWiring = TrialSupport.wiringOf(changedFile.parsed().splitFile(), deviceOption.name()).withLimits(changedFile::folder);
         TrialSupport.requireKnown(requestedServices, newWiring);
         Optional<Wiring> oldWiring = fetchBaseline(api).map(text -> TrialSupport.parseCurrent(text, deviceOption.name()));
         TrialScope scope = selectScope(oldWiring, newWiring, changedFile.folder());
@@ -207,10 +207,10 @@ public final class TryCommand extends AionCommand {
             }
             // Always run a rule that has a limits file. The limits may have changed, and aionctl can't tell, because
             // only the device has the old file.
-            LimitsFile.namedBy(service).ifPresent(_ -> forcedServices.add(name));
+            LimitsFile.configuredPath(service).ifPresent(_ -> forcedServices.add(name));
             if (hasInput
                     && !service.isRule()
-                    && (service.readyMadeProgram().isEmpty() || newWiring.isProgram(name))
+                    && (service.builtInConnector().isEmpty() || newWiring.isProgram(name))
                     && ProgramChanges.changedSince(recordedAt, service, folder)) {
                 editedServices.add(name);
             }

@@ -107,7 +107,7 @@ final class CoverageGaps {
         return wiring.file()
                 .microservice(name)
                 .flatMap(Microservice::readyMade)
-                .filter(connector -> ReadyMadeCatalog.has(connector.name(), Trait.SOURCE))
+                .filter(connector -> ReadyMadeCatalog.hasTrait(connector.name(), Trait.SOURCE))
                 .isPresent();
     }
 }

@@ -8,7 +8,7 @@ import io.aion.services.FilePosition;
 import io.aion.services.Microservice;
 import io.aion.services.yaml.InvalidYamlException;
 import io.aion.services.yaml.MappingEntries.Entry;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,18 +66,18 @@ public final class TestFile {
             List<TestCase> tests = parser.reader.entries(root, "the file").stream()
                     .map(parser::parseTest)
                     .toList();
-            if (tests.isEmpty() && faults.errors() == 0) {
+            if (tests.isEmpty() && faults.errorCount() == 0) {
                 faults.error(FilePosition.START, "the file has no test", "see docs/guides/testing.md");
             }
             return tests;
         } catch (InvalidYamlException e) {
-            faults.error(e.at(), String.valueOf(e.getMessage()), e.hint());
+            faults.error(e.position(), String.valueOf(e.getMessage()), e.hint());
             return List.of();
         }
     }
 
     private TestCase parseTest(Entry entry) {
-        int errorsBefore = reader.faults().errors();
+        int errorsBefore = reader.faults().errorCount();
         Map<String, Node> fields =
                 reader.fields(entry.value(), "a test", List.of("start", "given", "answers", "expect", "dead"));
         List<Step> given = reader.items(fields.get("given"), "'given'").stream()
@@ -85,11 +85,11 @@ public final class TestFile {
                 .toList();
         Map<String, KanbanSpec> answers = new LinkedHashMap<>();
         for (Entry answer : reader.entries(fields.get("answers"), "'answers'")) {
-            requireKnown(answer.key(), answer.at(), wiring.services().keySet());
+            requireKnown(answer.key(), answer.position(), wiring.services().keySet());
             if (wiring.isRule(answer.key())) {
                 reader.faults()
                         .error(
-                                answer.at(),
+                                answer.position(),
                                 "'" + answer.key() + "' is a rule, which answers by itself",
                                 "to stand in for it, use 'from'");
             }
@@ -98,14 +98,14 @@ public final class TestFile {
         Map<String, List<KanbanSpec>> expect = parseExpectations(fields.get("expect"), "'expect'");
         Map<String, List<KanbanSpec>> dead = parseExpectations(fields.get("dead"), "'dead'");
         // Report this only if the test has no other error, such as a misspelt key, that could be the cause.
-        if (expect.isEmpty() && dead.isEmpty() && reader.faults().errors() == errorsBefore) {
-            reader.faults().error(entry.at(), "the test expects nothing", "as in: expect: {foreman: []}");
+        if (expect.isEmpty() && dead.isEmpty() && reader.faults().errorCount() == errorsBefore) {
+            reader.faults().error(entry.position(), "the test expects nothing", "as in: expect: {foreman: []}");
         }
-        return new TestCase(entry.key(), entry.at().line(), parseStartTime(fields.get("start")), given, answers, expect, dead);
+        return new TestCase(entry.key(), entry.position().line(), parseStartTime(fields.get("start")), given, answers, expect, dead);
     }
 
     private Step parseStep(Node node) {
-        int errorsBefore = reader.faults().errors();
+        int errorsBefore = reader.faults().errorCount();
         Map<String, Node> fields = reader.fields(
                 node,
                 "a step",
@@ -120,7 +120,7 @@ public final class TestFile {
         boolean isValidSend = fields.containsKey("from") != fields.containsKey("to")
                 && !fields.containsKey("wait")
                 && !fields.containsKey("recording");
-        if (!isValidSend && reader.faults().errors() == errorsBefore) {
+        if (!isValidSend && reader.faults().errorCount() == errorsBefore) {
             reader.reportError(
                     node, "a step has one of from, to, wait and recording", "as in: {from: press, metadata: {raw: 1}}");
         }
@@ -145,7 +145,7 @@ public final class TestFile {
     private Map<String, List<KanbanSpec>> parseExpectations(@Nullable Node node, String label) {
         Map<String, List<KanbanSpec>> expectations = new LinkedHashMap<>();
         for (Entry entry : reader.entries(node, label)) {
-            requireKnown(entry.key(), entry.at(), wiring.receiverNames());
+            requireKnown(entry.key(), entry.position(), wiring.receiverNames());
             List<KanbanSpec> expectedKanban = new ArrayList<>();
             for (Node item : reader.items(entry.value(), "what '" + entry.key() + "' gets")) {
                 expectedKanban.add(parseKanban(reader.fields(item, "an expected kanban", List.of("from", "key", "metadata"))));
@@ -168,7 +168,7 @@ public final class TestFile {
     private String parseServiceName(@Nullable Node node) {
         String name = reader.text(node);
         if (node != null) {
-            requireKnown(name, NodeFacts.at(node), wiring.services().keySet());
+            requireKnown(name, NodeInfo.positionOf(node), wiring.services().keySet());
         }
         return name;
     }

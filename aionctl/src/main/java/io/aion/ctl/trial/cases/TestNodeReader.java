@@ -5,7 +5,7 @@ import io.aion.services.Faults;
 import io.aion.services.Spelling;
 import io.aion.services.yaml.MappingEntries;
 import io.aion.services.yaml.MappingEntries.Entry;
-import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.Scalars;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -35,13 +35,13 @@ record TestNodeReader(Faults faults) {
     private static final Pattern DECIMAL = Pattern.compile(INTEGER + "(\\.[0-9]+)?([eE][-+]?[0-9]{1,2})?");
 
     void reportError(Node node, String message, String hint) {
-        faults.error(NodeFacts.at(node), message, hint);
+        faults.error(NodeInfo.positionOf(node), message, hint);
     }
 
     /** Returns the entries of a mapping with arbitrary keys. */
     List<Entry> entries(@Nullable Node node, String label) {
         if (node instanceof MappingNode mapping) {
-            return new MappingEntries(faults).of(mapping);
+            return new MappingEntries(faults).read(mapping);
         }
         reportTypeError(node, label + " must be a mapping");
         return List.of();
@@ -55,7 +55,7 @@ record TestNodeReader(Faults faults) {
                 fields.put(entry.key(), entry.value());
             } else {
                 faults.error(
-                        entry.at(), "unknown key '" + entry.key() + "' in " + label, suggestion(entry.key(), allowedKeys));
+                        entry.position(), "unknown key '" + entry.key() + "' in " + label, suggestion(entry.key(), allowedKeys));
             }
         }
         return fields;
@@ -81,7 +81,7 @@ record TestNodeReader(Faults faults) {
         if (node == null) {
             return Duration.ZERO;
         }
-        OptionalLong millis = Scalars.milliseconds(text(node));
+        OptionalLong millis = Scalars.parseMillis(text(node));
         if (millis.orElse(0) == 0) {
             reportError(node, "'" + text(node) + "' is not a length of time above 0", "as in: 100ms, 30s, 10m, 2h or 1d");
         }
@@ -119,14 +119,14 @@ record TestNodeReader(Faults faults) {
             return Double.valueOf(text);
         }
         if (scalar.getTag().equals(Tag.BOOL)) {
-            return Scalars.bool(text).orElseThrow();
+            return Scalars.parseBoolean(text).orElseThrow();
         }
         return scalar.getTag().equals(Tag.NULL) ? null : text;
     }
 
     private void reportTypeError(@Nullable Node node, String message) {
-        if (node != null && !NodeFacts.isNull(node)) {
-            reportError(node, message + ", not " + NodeFacts.kind(node), "");
+        if (node != null && !NodeInfo.isNull(node)) {
+            reportError(node, message + ", not " + NodeInfo.describeKind(node), "");
         }
     }
 }

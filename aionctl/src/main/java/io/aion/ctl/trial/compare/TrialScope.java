@@ -1,7 +1,7 @@
 package io.aion.ctl.trial.compare;
 
 import io.aion.ctl.trial.engine.Wiring;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.services.Microservice;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,7 +88,7 @@ public record TrialScope(
     /** Returns the settings that can affect a microservice's output, for comparison with {@code equals}. */
     private static List<Object> outputSettings(Wiring wiring, Microservice service) {
         return List.of(
-                service.isRule() ? wiring.file().ruleContext(service, Limits.NONE) : "",
+                service.isRule() ? wiring.file().ruleContext(service, LimitTable.NONE) : "",
                 service.readyMade(),
                 service.command(),
                 service.env(),

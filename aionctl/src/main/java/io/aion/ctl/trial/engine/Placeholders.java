@@ -32,14 +32,14 @@ public record Placeholders(Map<String, String> requiredFields) {
         Map<String, String> fields = new LinkedHashMap<>();
         wiring.file()
                 .microservice(name)
-                .filter(service -> service.readyMadeProgram().isPresent())
+                .filter(service -> service.builtInConnector().isPresent())
                 .flatMap(Microservice::readyMade)
                 .ifPresent(connector -> {
                     List<?> templatedSettings =
                             ReadyMadeCatalog.schema(connector.name()).get("withPlaceholders") instanceof List<?> list
                                     ? list
                                     : List.of();
-                    connector.values().forEach((path, text) -> {
+                    connector.scalarValues().forEach((path, text) -> {
                         // The schema lists top-level settings, so compare the first segment of the path.
                         if (templatedSettings.contains(path.replaceFirst("\\..*", ""))) {
                             REQUIRED_PLACEHOLDER.matcher(text).results().forEach(match -> fields.putIfAbsent(match.group(1), path));

@@ -1,11 +1,11 @@
 package io.aion.ctl.trial.engine;
 
 import io.aion.kanban.KanbanId;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleInput;
 import io.aion.rules.RuleRefusalException;
-import io.aion.rules.RuleRun;
+import io.aion.rules.RuleRunner;
 import io.aion.rules.StateEntry;
 import io.aion.topology.Names.Instance;
 import java.time.Clock;
@@ -41,7 +41,7 @@ final class RuleStage implements Stage {
      */
     private final NavigableMap<Long, NavigableSet<Long>> windowEndHistory = new TreeMap<>();
 
-    private @Nullable RuleRun ruleRun;
+    private @Nullable RuleRunner ruleRun;
     private long nowMillis;
 
     /**
@@ -61,7 +61,7 @@ final class RuleStage implements Stage {
     public void handle(List<OutputKanban> batch, Instant until, boolean isLast, OutputListener listener) {
         if (ruleRun == null) {
             nowMillis = until.toEpochMilli();
-            ruleRun = new RuleRun(rule, initialState, nowMillis);
+            ruleRun = new RuleRunner(rule, initialState, nowMillis);
         }
         // Drop the history of earlier batches, except for the last entry before now.
         windowEndHistory
@@ -91,10 +91,10 @@ final class RuleStage implements Stage {
     /**
      * Advances the clock from timer to timer, because a {@code schedule} rule would treat one large jump as downtime.
      */
-    private void advance(RuleRun activeRun, Instant until, long graceMillis, OutputListener listener) {
+    private void advance(RuleRunner activeRun, Instant until, long graceMillis, OutputListener listener) {
         long untilMillis = until.toEpochMilli();
-        while (activeRun.nextTime().orElse(Long.MAX_VALUE) <= untilMillis - graceMillis) {
-            nowMillis = Math.max(nowMillis, activeRun.nextTime().orElseThrow());
+        while (activeRun.nextDueTime().orElse(Long.MAX_VALUE) <= untilMillis - graceMillis) {
+            nowMillis = Math.max(nowMillis, activeRun.nextDueTime().orElseThrow());
             emit(activeRun.advance(nowMillis), null, listener);
         }
         nowMillis = Math.max(nowMillis, untilMillis);
@@ -117,10 +117,10 @@ final class RuleStage implements Stage {
      * Passes outputs to the listener. An output with its input's event time continues that input's flow (a chain of
      * kanban that derive from each other). Any other output, such as a window's result, starts a new flow.
      */
-    private void emit(List<Output> outputs, @Nullable OutputKanban parent, OutputListener listener) {
+    private void emit(List<RuleOutput> outputs, @Nullable OutputKanban parent, OutputListener listener) {
         recordWindowEnds();
         for (int i = 0; i < outputs.size(); i++) {
-            Output output = outputs.get(i);
+            RuleOutput output = outputs.get(i);
             Instant time = Instant.ofEpochMilli(output.time());
             boolean continuesFlow = parent != null && parent.eventTime().equals(time);
             String id = parent != null && continuesFlow

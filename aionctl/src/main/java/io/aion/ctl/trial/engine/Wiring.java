@@ -8,7 +8,7 @@ import io.aion.lists.LimitsReader;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.routes.InstanceRoutes.Edge;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
@@ -41,7 +41,7 @@ public final class Wiring {
 
     private final ServicesFile file;
     private final Set<String> workers;
-    private final Function<String, Limits> limitsLoader;
+    private final Function<String, LimitTable> limitsLoader;
     private final InstanceRoutes routes;
     private final Map<String, Set<String>> receiversBySender = new HashMap<>();
     private final Map<String, Set<String>> sendersByReceiver = new HashMap<>();
@@ -53,10 +53,10 @@ public final class Wiring {
      * @param workers the other devices whose microservices the file also defines
      */
     public Wiring(ServicesFile file, Set<String> workers) {
-        this(file, workers, _ -> Limits.NONE);
+        this(file, workers, _ -> LimitTable.NONE);
     }
 
-    private Wiring(ServicesFile file, Set<String> workers, Function<String, Limits> limitsLoader) {
+    private Wiring(ServicesFile file, Set<String> workers, Function<String, LimitTable> limitsLoader) {
         this.file = file;
         this.limitsLoader = limitsLoader;
         this.workers = Set.copyOf(workers);
@@ -112,7 +112,7 @@ public final class Wiring {
     public boolean isProgram(String name) {
         return file.microservice(name)
                 .filter(service -> !service.isRule()
-                        && (service.readyMadeProgram().isEmpty() || isModelOnReadings(service))
+                        && (service.builtInConnector().isEmpty() || isModelOnReadings(service))
                         && !service.has(Trait.REACHES_WORLD)
                         && service.hasQueue())
                 .isPresent();
@@ -133,7 +133,7 @@ public final class Wiring {
     }
 
     /**
-     * Returns how long an input can influence a microservice's outputs: the sum of the rules' {@link Rule#maxDelay} on
+     * Returns how long an input can influence a microservice's outputs: the sum of the rules' {@link Rule#maxDelayMillis} on
      * the longest path to it. Upstream, only the microservices in {@code runningServices} count.
      */
     public Duration lookback(String name, Set<String> runningServices) {
@@ -144,7 +144,7 @@ public final class Wiring {
                         .mapToLong(sender -> lookbackMillis.getOrDefault(sender, 0L))
                         .max()
                         .orElse(0);
-                lookbackMillis.put(service, upstreamMillis + (isRule(service) ? rule(service).maxDelay() : 0));
+                lookbackMillis.put(service, upstreamMillis + (isRule(service) ? rule(service).maxDelayMillis() : 0));
             }
         }
         return Duration.ofMillis(lookbackMillis.getOrDefault(name, 0L));
@@ -155,7 +155,7 @@ public final class Wiring {
         Microservice service = file.microservice(name).orElseThrow();
         return ruleCache.computeIfAbsent(
                 name,
-                _ -> file.rule(service, LimitsFile.namedBy(service).map(limitsLoader).orElse(Limits.NONE)));
+                _ -> file.createRule(service, LimitsFile.configuredPath(service).map(limitsLoader).orElse(LimitTable.NONE)));
     }
 
     /** Returns whether the microservice is a rule whose outputs depend on earlier kanban. */
@@ -170,11 +170,11 @@ public final class Wiring {
         }
         List<Instance> receivers = new ArrayList<>();
         Instance sender = kanban.sender();
-        for (Destination target : routes.targets(sender.service(), kanban.connectionKey(), sender.number())) {
+        for (Destination target : routes.destinations(sender.service(), kanban.connectionKey(), sender.number())) {
             String name = qualifiedName(target.device(), target.service());
-            int scale = file.microservice(name).map(Microservice::scale).orElse(target.number());
+            int scale = file.microservice(name).map(Microservice::scale).orElse(target.instanceNumber());
             // Wrap the instance number around if the receiver has fewer instances.
-            receivers.add(new Instance(name, InstanceNumbers.sameOrWrapped(target.number(), scale)));
+            receivers.add(new Instance(name, InstanceNumbers.sameOrWrapped(target.instanceNumber(), scale)));
         }
         return receivers;
     }

@@ -25,7 +25,7 @@ public final class ProgramChanges {
      * such as {@code detector} refers to a script such as {@code detector.py}.
      */
     public static boolean changedSince(Instant time, Microservice service, Path servicesDir) {
-        Stream<File> programPaths = (service.readyMadeProgram().isPresent()
+        Stream<File> programPaths = (service.builtInConnector().isPresent()
                         ? NamedFiles.ofSettings(service)
                         : ProgramFolders.of(service))
                 .stream().map(name -> servicesDir.resolve(name).toFile());

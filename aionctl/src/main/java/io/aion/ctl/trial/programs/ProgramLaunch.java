@@ -2,9 +2,9 @@ package io.aion.ctl.trial.programs;
 
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
-import io.aion.services.Expansion;
+import io.aion.services.VariableExpansion;
 import io.aion.services.Microservice;
-import io.aion.services.Neighbours;
+import io.aion.services.HostVariables;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names;
@@ -65,14 +65,14 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
         Map<String, String> variables = environmentVariables(sandbox);
         List<String> command = new ArrayList<>();
         // A built-in connector starts through AION's launcher. Other programs use their command, or else ./run.
-        service.readyMadeProgram()
+        service.builtInConnector()
                 .map(name -> List.of(
                         env.variable("AION_SCRIPTS") + "/../microservices/run",
                         "--trial",
                         name,
                         realHome().toAbsolutePath() + "/ready-made"))
                 .orElse(service.command().isEmpty() ? List.of("./run") : service.command())
-                .forEach(part -> command.add(Expansion.expand(part, variables)));
+                .forEach(part -> command.add(VariableExpansion.expand(part, variables)));
         String executable = command.getFirst();
         // Use the first of three possible locations where the executable exists.
         if (executable.contains("/")) {
@@ -88,7 +88,7 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
                 .directory(workingDirectory.toFile())
                 .redirectOutput(logFile(sandbox).toFile())
                 .redirectErrorStream(true);
-        if (service.readyMadeProgram().isPresent()) {
+        if (service.builtInConnector().isPresent()) {
             // A connector may have to install packages, so it inherits the user's pip and proxy settings.
             builder.environment()
                     .keySet()
@@ -122,8 +122,8 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
         Map<String, String> variables = new HashMap<>(sandbox.variables());
         variables.put("AION_TRIAL", "true");
         variables.put("AION_SERVICES_DIR", servicesDir.toString());
-        Neighbours.referencedBy(servicesFile, service)
-                .forEach(neighbour -> variables.put(Neighbours.variable(neighbour.name()), "127.0.0.1"));
+        HostVariables.referencedBy(servicesFile, service)
+                .forEach(neighbour -> variables.put(HostVariables.nameFor(neighbour.name()), "127.0.0.1"));
         variables.put("DEVICE_NAME", device());
         variables.put("SERVICE_NAME", service.name());
         variables.put("MS_NUMBER", Integer.toString(instanceNumber));
@@ -136,8 +136,8 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
         service.env().forEach((name, value) -> variables.put(name, expand(value, variables)));
         service.readyMade().ifPresent(readyMade -> {
             Map<String, String> settings = new HashMap<>();
-            readyMade.values().forEach((path, value) -> settings.put(path, expand(value, variables)));
-            variables.put(ReadyMade.VARIABLE, readyMade.json(settings));
+            readyMade.scalarValues().forEach((path, value) -> settings.put(path, expand(value, variables)));
+            variables.put(ReadyMade.SETTINGS_VARIABLE, readyMade.toJson(settings));
         });
         // Set the sandbox's variables again, because `env` in services.yml may have pointed them to the real servers.
         variables.putAll(sandbox.variables());
@@ -145,7 +145,7 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
     }
 
     private String expand(String text, Map<String, String> variables) {
-        return SECRET_REFERENCE.matcher(Expansion.expand(text, variables))
+        return SECRET_REFERENCE.matcher(VariableExpansion.expand(text, variables))
                 .replaceAll(match -> Matcher.quoteReplacement(readSecret(match.group(1))));
     }
 

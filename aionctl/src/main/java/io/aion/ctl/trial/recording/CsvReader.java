@@ -72,7 +72,7 @@ final class CsvReader {
 
     /** Returns the error to report if the file ends after the current line. */
     Optional<String> errorAtEnd() {
-        if (rowParser.isWithinCell()) {
+        if (rowParser.isInsideQuotes()) {
             return Optional.of("a quote is not closed");
         }
         return columnPaths.isEmpty() ? Optional.of("no row names the columns at and service") : Optional.empty();
@@ -80,7 +80,7 @@ final class CsvReader {
 
     /** Detects the delimiter and sets {@link #columnPaths} if this line completes a header with the required columns. */
     private void tryReadHeader(String line) {
-        if (!rowParser.isWithinCell()) {
+        if (!rowParser.isInsideQuotes()) {
             Matcher matcher = AT_COLUMN.matcher(line);
             if (!matcher.find() || (matcher.group(1) == null && matcher.group(2) == null)) {
                 return;

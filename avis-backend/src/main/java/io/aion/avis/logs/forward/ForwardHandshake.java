@@ -94,7 +94,7 @@ final class ForwardHandshake {
     }
 
     private static String digest(byte[]... parts) {
-        MessageDigest digest = ContentHash.digest("SHA-512");
+        MessageDigest digest = ContentHash.newDigest("SHA-512");
         for (byte[] part : parts) {
             digest.update(part);
         }

@@ -1,8 +1,8 @@
 package io.aion.avis.picks.rules;
 
-import static io.aion.services.shape.Values.groups;
-import static io.aion.services.shape.Values.has;
-import static io.aion.services.shape.Values.text;
+import static io.aion.services.shape.FieldValues.groups;
+import static io.aion.services.shape.FieldValues.has;
+import static io.aion.services.shape.FieldValues.text;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
@@ -14,15 +14,15 @@ import io.aion.services.FilePosition;
 import io.aion.services.Secrets;
 import io.aion.services.TextRule;
 import io.aion.services.TimeSpans;
-import io.aion.services.shape.Item.Field;
-import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.ParsedItem.Field;
+import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
-import io.aion.services.shape.YamlForm;
+import io.aion.services.shape.ConfigFileParser;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -107,7 +107,7 @@ public final class PickRulesFile {
                             "what fields of the line are",
                             "fields"),
                     Key.of("times", TIMES_FORMAT, "each line", "how many lines make a pick", "count"),
-                    Key.of("silence", new Text(TimeSpans.RULE), "none", "time without such a line", "quiet", "missing"),
+                    Key.of("silence", new Text(TimeSpans.FORMAT), "none", "time without such a line", "quiet", "missing"),
                     Key.of(
                             "severity",
                             new Choice(List.of("error", "warning", "notice", SUPPRESSING_SEVERITY)),
@@ -140,7 +140,7 @@ public final class PickRulesFile {
 
     /** Parses the file's content. */
     public static ParseResult parse(byte[] content) {
-        YamlForm.Answer result = YamlForm.read(content, FILE_NAME, FILE_SCHEMA, PickRulesFile::validate);
+        ConfigFileParser.Result result = ConfigFileParser.parse(content, FILE_NAME, FILE_SCHEMA, PickRulesFile::validate);
         return new ParseResult(
                 result.fields()
                         .map(file -> groups(file, "rules").stream()
@@ -175,7 +175,7 @@ public final class PickRulesFile {
     /** Returns whether a webhook address seems to contain a secret. Many providers put an access token into the URL. */
     private static boolean hasSecret(String address) {
         String pathAndQuery = address.replaceAll(SECRET_REF_REGEX, "").replaceFirst("https?://[^/]*", "");
-        return Secrets.hides("webhook", pathAndQuery)
+        return Secrets.containsSecret("webhook", pathAndQuery)
                 || Arrays.stream(pathAndQuery.split("[/?&=]"))
                         .anyMatch(part -> part.length() >= MIN_TOKEN_LENGTH
                                 && part.matches(".*[0-9].*")
@@ -254,9 +254,9 @@ public final class PickRulesFile {
                 text(fields, "pattern").map(Pattern::compile),
                 patterns,
                 Integer.parseInt(countAndWindow[0]),
-                TimeSpans.read(countAndWindow[1]).toMillis(),
+                TimeSpans.parse(countAndWindow[1]).toMillis(),
                 text(fields, "silence")
-                        .map(TimeSpans::read)
+                        .map(TimeSpans::parse)
                         .map(Duration::toMillis)
                         .orElse(0L),
                 severity.equals(SUPPRESSING_SEVERITY)

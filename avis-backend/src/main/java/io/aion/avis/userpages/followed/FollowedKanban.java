@@ -3,7 +3,7 @@ package io.aion.avis.userpages.followed;
 import io.aion.avis.series.SeriesStore;
 import io.aion.kanban.Kanban;
 import io.aion.log.Position;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
 import io.aion.rules.TagValues;
 import io.aion.services.ServicesFile;
@@ -103,12 +103,12 @@ public final class FollowedKanban {
 
     /** Adapts the retained data to the pages of a services.yml. Returns whether they need any data. */
     public synchronized boolean configure(ServicesFile config) {
-        followedServices = collect(config, UserPage::followed);
+        followedServices = collect(config, UserPage::followedServices);
         fields = collect(
                 config,
                 page -> page.readings().stream().map(ShowItem.Reading::field).toList());
         latestData.keepOnly(followedServices, fields);
-        curveFields = collect(config, UserPage::curves);
+        curveFields = collect(config, UserPage::curveFields);
         thingFields = collectRepeated(config, ThingField::of);
         thingCurveFields = collectRepeated(config, ThingField::curvesOf);
         latestData.things().keepOnly(thingFields);
@@ -185,7 +185,7 @@ public final class FollowedKanban {
         Optional<FieldValue.FoundValue> thingName = FieldValue.find(content.metadata(), field.by());
         // A machine's kanban may lack the field with the machine's name. Derive the name from its other metadata then.
         if (thingName.isEmpty()
-                && field.by().equals(Limits.MACHINE)
+                && field.by().equals(LimitTable.MACHINE_FIELD)
                 && content.metadata().containsKey("machine")) {
             thingName = Optional.of(new FieldValue.FoundValue(
                     MachineId.of(content.metadata(), field.field().service())));

@@ -73,14 +73,14 @@ public final class ReplyTracker {
     FlowOutcome onKanban(LoggedKanban kanban, InstanceRoutes routes) {
         OutputRoutingKey key = kanban.key();
         if (kanban.entry() != null && !firstStepOnly) {
-            List<Destination> receivers = routes.targets(kanban.service(), key.connectionKey(), key.number());
-            if (!key.device().isEmpty() || !receivers.stream().allMatch(Destination::local)) {
+            List<Destination> receivers = routes.destinations(kanban.service(), key.connectionKey(), key.number());
+            if (!key.device().isEmpty() || !receivers.stream().allMatch(Destination::isLocal)) {
                 // The local log does not show the steps on another device, but a reply may still come back.
                 untrackable = true;
             } else if (receivers.isEmpty() && (replyService.isEmpty() || replyService.equals(kanban.service()))) {
                 return FlowOutcome.ANSWER;
             } else if (!untrackable) {
-                receivers.forEach(receiver -> expectedSteps.add(new Step(kanban.trail().id(), receiver.service(), receiver.number())));
+                receivers.forEach(receiver -> expectedSteps.add(new Step(kanban.trail().id(), receiver.service(), receiver.instanceNumber())));
             }
         }
         untrackable |= expectedSteps.size() + handledSteps.size() > 2 * MAX_STEPS;

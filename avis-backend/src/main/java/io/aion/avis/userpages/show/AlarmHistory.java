@@ -3,7 +3,7 @@ package io.aion.avis.userpages.show;
 import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.pipeline.ServiceCalls;
 import io.aion.rules.Limit;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
 import io.aion.rules.TagValues;
 import io.aion.services.Microservice;
@@ -91,7 +91,7 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                 rule,
                 alarm.path("source").asString(fields.path("machine.source").asString(thing.replaceFirst("/.*", ""))));
         // A request may name the machine as "broker/press1" or just "press1". An alarm without a thing is always kept.
-        if (!requestedThing.isEmpty() && !thing.isEmpty() && !requestedThing.equals(thing) && !requestedThing.equals(MachineId.unit(thing))) {
+        if (!requestedThing.isEmpty() && !thing.isEmpty() && !requestedThing.equals(thing) && !requestedThing.equals(MachineId.unitOf(thing))) {
             return Optional.empty();
         }
         long raisedAt = Instant.parse(alarm.path("since").asString()).toEpochMilli();
@@ -152,12 +152,12 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
 
     /** Returns the field that identifies a rule's things, which defaults to the machine's name. */
     String thingField(String rule) {
-        return setting(rule, "by").isEmpty() ? Limits.MACHINE : setting(rule, "by");
+        return setting(rule, "by").isEmpty() ? LimitTable.MACHINE_FIELD : setting(rule, "by");
     }
 
     /** Returns the first tag that the rule's {@code when} condition compares with a limit. */
     private Optional<String> comparedTag(String rule) {
-        return TagValues.comparedIn(setting(rule, "when")).stream()
+        return TagValues.limitsInCondition(setting(rule, "when")).stream()
                 .map(Limit::tag)
                 .filter(TagValues::isTag)
                 .findFirst();

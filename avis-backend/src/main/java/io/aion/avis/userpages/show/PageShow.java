@@ -120,7 +120,7 @@ public final class PageShow {
                 .anyMatch(repeat -> ThingField.curvesOf(repeat).contains(thingField))) {
             return pipeline.series().curve(thingField.curveKey(thing), span);
         }
-        if (!by.isEmpty() || !page.curves().contains(path)) {
+        if (!by.isEmpty() || !page.curveFields().contains(path)) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
                     "'show' of the page " + page.name() + " in services.yml has no entry {curve: " + path + "}");

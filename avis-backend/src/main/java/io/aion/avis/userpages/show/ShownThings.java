@@ -6,7 +6,7 @@ import io.aion.avis.userpages.followed.ThingField;
 import io.aion.avis.userpages.followed.ThingValues;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.pipeline.PlantAlarm;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
 import io.aion.services.Microservice;
 import io.aion.services.ShowItem;
@@ -147,7 +147,7 @@ public final class ShownThings {
                 .findFirst()
                 .flatMap(Thing::of)
                 .map(Thing::name)
-                .map(name -> by.has(Limits.MACHINE) && !knownNames.contains(name) ? MachineId.unit(name) : name)
+                .map(name -> by.has(LimitTable.MACHINE_FIELD) && !knownNames.contains(name) ? MachineId.unitOf(name) : name)
                 .filter(knownNames::contains);
     }
 }

@@ -152,7 +152,7 @@ public final class PodCompiler {
     }
 
     private Container container(Microservice service, int number, PodEnvironment environment) {
-        boolean readyMade = service.readyMadeProgram().isPresent();
+        boolean readyMade = service.builtInConnector().isPresent();
         String image = image(service);
         ContainerBuilder container = new ContainerBuilder()
                 .withName(ObjectNames.instance(service.name(), number))
@@ -160,7 +160,7 @@ public final class PodCompiler {
                 // Never pull the built-in connectors' image if it has the default prefix. On Docker Hub, that prefix
                 // belongs to someone else.
                 .withImagePullPolicy(
-                        image.startsWith("latonaio/" + ServiceImages.READY_MADE + ":") ? "Never" : "IfNotPresent")
+                        image.startsWith("latonaio/" + ServiceImages.READY_MADE_IMAGE + ":") ? "Never" : "IfNotPresent")
                 .withCommand(command(service, number))
                 .withLivenessProbe(readyMade ? HeartbeatProbe.probe() : null)
                 .withEnv(environment.variables())
@@ -189,13 +189,13 @@ public final class PodCompiler {
      * built with this AION, unless another prefix is configured.
      */
     private String image(Microservice service) {
-        boolean shared = service.readyMadeProgram().isPresent() || service.fromFolder();
+        boolean shared = service.builtInConnector().isPresent() || service.fromFolder();
         if (shared
                 && service.tag().equals("latest")
                 && settings.readyMadeImage().startsWith(settings.repositoryPrefix() + "/")) {
             return settings.readyMadeImage();
         }
-        return settings.repositoryPrefix() + "/" + (shared ? ServiceImages.READY_MADE : service.name()) + ":"
+        return settings.repositoryPrefix() + "/" + (shared ? ServiceImages.READY_MADE_IMAGE : service.name()) + ":"
                 + service.tag();
     }
 
@@ -217,8 +217,8 @@ public final class PodCompiler {
      * definition.
      */
     private static List<String> command(Microservice service, int number) {
-        if (service.readyMadeProgram().isPresent()) {
-            return List.of(READY_MADE_RUN, service.readyMadeProgram().get());
+        if (service.builtInConnector().isPresent()) {
+            return List.of(READY_MADE_RUN, service.builtInConnector().get());
         }
         if (!service.fromFolder()) {
             return service.command();
@@ -239,7 +239,7 @@ public final class PodCompiler {
     private static Map<String, Quantity> requests(Microservice service) {
         Map<String, Quantity> requests = quantities(service.resources().requests());
         requests.keySet().removeIf(PodCompiler::isDevice);
-        if (service.readyMadeProgram().isPresent()
+        if (service.builtInConnector().isPresent()
                 && !service.resources().limits().containsKey("cpu")) {
             requests.putIfAbsent("cpu", new Quantity(READY_MADE_CPU));
         }

@@ -77,7 +77,7 @@ record PodStorage(PodSettings settings, Microservice service) {
                 new ArrayList<>(List.of(homeMount(DATA, "Data").build()));
         if (hasServicesDir()) {
             // A user's own program may always write to the config folder.
-            boolean writes = service.readyMadeProgram().map(WRITERS::contains).orElse(true);
+            boolean writes = service.builtInConnector().map(WRITERS::contains).orElse(true);
             mounts.add(homeMount(CONFIG, "config").withReadOnly(!writes).build());
         }
         List<Microservice.VolumeMount> custom = service.volumeMountPathList();
@@ -149,7 +149,7 @@ record PodStorage(PodSettings settings, Microservice service) {
 
     /** Returns whether to mount the folder of services.yml. A user's own mount at that path takes precedence. */
     private boolean hasServicesDir() {
-        return NamedFiles.neededInPod(service)
+        return NamedFiles.isMountNeeded(service)
                 && service.volumeMountPathList().stream()
                         .noneMatch(custom -> custom.container().equals(PodSettings.SERVICES_DIR));
     }

@@ -4,7 +4,7 @@ import io.aion.broker.runtime.CyclePriority;
 import io.aion.services.Fault;
 import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
-import io.aion.services.Neighbours;
+import io.aion.services.HostVariables;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public final class PodWarnings {
         // A rule runs inside AION and has no pod.
         if (!service.isRule()) {
             Map<String, String> values =
-                    service.readyMade().map(ReadyMade::values).orElse(Map.of());
+                    service.readyMade().map(ReadyMade::scalarValues).orElse(Map.of());
             PodCompiler.fault(service).ifPresent(why -> warnings.add("can't be a pod: " + why, ""));
             warnings.checkAddresses(file, values);
             warnings.checkFiles(settings, values);
@@ -87,7 +87,7 @@ public final class PodWarnings {
         if (settings.containsKey("listen") && !InstanceServices.isAnyAddress(settings.getOrDefault("address", ""))) {
             add("listens on an address that nobody outside its pod reaches", "set 'address: 0.0.0.0'");
         }
-        for (Microservice other : Neighbours.referencedBy(file, service)) {
+        for (Microservice other : HostVariables.referencedBy(file, service)) {
             if (InstanceServices.ports(other).isEmpty()) {
                 add(
                         "calls '" + other.name() + "', which has no Service",
@@ -97,7 +97,7 @@ public final class PodWarnings {
     }
 
     private void checkFiles(PodSettings pods, Map<String, String> settings) {
-        for (String key : service.readyMadeProgram().isPresent() ? PATH_SETTINGS : List.<String>of()) {
+        for (String key : service.builtInConnector().isPresent() ? PATH_SETTINGS : List.<String>of()) {
             String path = settings.getOrDefault(key, "").replaceFirst("^sqlite:", "");
             if (path.startsWith("/") && !isVisibleInPod(pods, path)) {
                 add(
@@ -107,7 +107,7 @@ public final class PodWarnings {
                                 : "write $(AION_SERVICES_DIR)/..., or add it to 'volumeMountPathList'");
             }
         }
-        if (NamedFiles.neededInPod(service) && new PodStorage(pods, service).hasSeparateStorage()) {
+        if (NamedFiles.isMountNeeded(service) && new PodStorage(pods, service).hasSeparateStorage()) {
             add(
                     "needs files beside services.yml, but its targetNode has folders of its own",
                     "remove 'targetNode', or make that node a worker");

@@ -63,7 +63,7 @@ final class OriginalSetting {
                 entry(
                         "volumeMountPathList",
                         service.volumeMountPathList().stream()
-                                .map(Volumes::write)
+                                .map(Volumes::format)
                                 .toList()),
                 entry("privileged", service.privileged()),
                 entry("withoutKanban", service.withoutKanban()),

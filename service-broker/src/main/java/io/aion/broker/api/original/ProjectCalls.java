@@ -55,8 +55,8 @@ final class ProjectCalls {
     /** Removes the microservices that the setting names. As in aion-core, unknown names are ignored. */
     Map<String, Object> delete(Map<String, Object> setting) {
         byte[] before = file.text();
-        return ServicesEdits.without(before, names(setting))
-                .map(text -> replace(text, current -> ProgramPins.sameFile(current, before)))
+        return ServicesEdits.removeMicroservices(before, names(setting))
+                .map(text -> replace(text, current -> ProgramPins.equalIgnoringPins(current, before)))
                 .orElseGet(() -> response("Success", OriginalMessages.OK));
     }
 
@@ -84,7 +84,7 @@ final class ProjectCalls {
             return failed(List.of("error: " + e.getMessage()));
         }
         List<String> lines = new ArrayList<>();
-        List<String> keys = ServicesEdits.keysAt(
+        List<String> keys = ServicesEdits.keyPathsAt(
                 text, applied.faults().stream().map(Fault::line).toList());
         for (int i = 0; i < keys.size(); i++) {
             lines.add(formatFault(keys.get(i), applied.faults().get(i)));

@@ -3,7 +3,7 @@ package io.aion.status.rules.group;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.Step;
 import io.aion.status.rules.plan.RuleDefinition;
 import java.io.FileOutputStream;
@@ -71,8 +71,8 @@ final class AlarmPictures {
      * Saves the pictures of the step's outputs and returns the outputs with those files attached. {@code received} is
      * null if a timer caused the step.
      */
-    List<Output> attach(@Nullable Kanban received, Step step) {
-        List<Output> outputs =
+    List<RuleOutput> attach(@Nullable Kanban received, Step step) {
+        List<RuleOutput> outputs =
                 step.outputs().stream().map(one -> withFile(one, received)).toList();
         if (received != null && path(received) instanceof String path) {
             // An entry that stores this frame's path may raise its alarm later, so keep the picture for it.
@@ -91,7 +91,7 @@ final class AlarmPictures {
     }
 
     /** Writes the picture that an output refers to, and moves its path from the metadata to the file list. */
-    private Output withFile(Output output, @Nullable Kanban received) {
+    private RuleOutput withFile(RuleOutput output, @Nullable Kanban received) {
         if (!(output.metadata().get(FIELD) instanceof String path)) {
             return output;
         }
@@ -109,7 +109,7 @@ final class AlarmPictures {
         if (file.toFile().length() > 0) {
             files.add(file.toString());
         }
-        return new Output(
+        return new RuleOutput(
                 output.kanban().withMetadata(metadata).withFiles(output.kanban().dataPath(), files), output.time());
     }
 

@@ -8,7 +8,7 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.receiving.QueueDelivery;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.StateEntry;
 import io.aion.rules.Step;
 import io.aion.status.rules.journal.LinkedRule;
@@ -365,7 +365,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     @Override
     public Step settlePayloads(@Nullable Kanban received, Step step) {
-        List<Output> outputs = step.outputs();
+        List<RuleOutput> outputs = step.outputs();
         if (pictures != null) {
             outputs = pictures.attach(received, step);
         } else if (received != null && Payloads.handedOn(received) != null) {
@@ -377,7 +377,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     }
 
     @Override
-    public void handled(Kanban kanban, List<Output> outputs) {
+    public void handled(Kanban kanban, List<RuleOutput> outputs) {
         health.finished("", Uptime.millis());
         if (Payloads.handedOn(kanban) != null) {
             List<@Nullable Object> handedOn = new ArrayList<>();

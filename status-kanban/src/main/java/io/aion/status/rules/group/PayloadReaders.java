@@ -4,7 +4,7 @@ import io.aion.cache.Payload;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import io.aion.status.rules.plan.RuleDefinition;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +21,11 @@ final class PayloadReaders {
 
     private PayloadReaders() {}
 
-    static Output adjust(Output output, RuleDefinition rule, Payloads payloads) {
+    static RuleOutput adjust(RuleOutput output, RuleDefinition rule, Payloads payloads) {
         Kanban kanban = output.kanban();
         // An output without any receiver drops its references, so that the payloads are freed.
         if (rule.targetsInside(output.key()).filter(List::isEmpty).isPresent()) {
-            return new Output(Payloads.without(kanban), output.time());
+            return new RuleOutput(Payloads.without(kanban), output.time());
         }
         int readers = rule.readers().getOrDefault(output.key(), rule.readers().getOrDefault(Kanban.DEFAULT_KEY, 1));
         if (readers <= 1) {
@@ -42,7 +42,7 @@ final class PayloadReaders {
                     forwarded.put(name, Payload.of(payloads.read(kanban, name)).forReaders(readers));
                 }
             });
-            return new Output(payloads.write(payloads.attach(kanban, forwarded)).kanban(), output.time());
+            return new RuleOutput(payloads.write(payloads.attach(kanban, forwarded)).kanban(), output.time());
         } catch (RuntimeException e) {
             // Forward the kanban unchanged. A microservice that needs the payload will report the error, and the others
             // must still get the kanban.

@@ -1,7 +1,7 @@
 package io.aion.status.rules.group;
 
 import io.aion.messaging.connection.AckBatch;
-import io.aion.rules.Erasure;
+import io.aion.rules.ErasureFilter;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
 import io.aion.rules.Step;
@@ -143,11 +143,11 @@ public final class RuleGroup implements AutoCloseable {
      * @param erasures returns what to erase, given a rule's name
      * @return the number of changed entries, or empty if the group does not respond within 5 s or can't commit
      */
-    public Optional<Integer> erase(Function<String, Erasure> erasures, boolean dryRun) {
+    public Optional<Integer> erase(Function<String, ErasureFilter> erasures, boolean dryRun) {
         return call(current -> {
             int changed = 0;
             for (GroupMember member : current.members.values()) {
-                Erasure erasure = erasures.apply(member.definition.instance().service());
+                ErasureFilter erasure = erasures.apply(member.definition.instance().service());
                 Step step = member.journal.read((rule, state) -> rule.erase(state, erasure));
                 changed += step.written().size() + step.removed().size();
                 if (!dryRun) {

@@ -1,6 +1,6 @@
 package io.aion.status.rules.group;
 
-import io.aion.rules.Erasure;
+import io.aion.rules.ErasureFilter;
 import io.aion.rules.RuleState;
 import io.aion.status.rules.journal.Commit;
 import io.aion.status.rules.journal.RuleJournal;
@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>A running instance collects its changes in memory, in a {@link RuleJournal}. Rules that pass kanban directly to
  * each other form a <em>group</em>, whose journals are committed together. A hash's <em>version</em> counts its
- * commits, and must match the journal's. The hash of a removed rule is kept for {@link RuleState#KEPT_DAYS} days of
+ * commits, and must match the journal's. The hash of a removed rule is kept for {@link RuleState#UNUSED_RETENTION_DAYS} days of
  * uptime, in case the rule returns.
  */
 public final class RuleStore {
@@ -114,7 +114,7 @@ public final class RuleStore {
               return redis.call('DEL', KEYS[1])
             end
             return 0
-            """.formatted(RuleState.KEPT_DAYS * 24), Long.class);
+            """.formatted(RuleState.UNUSED_RETENTION_DAYS * 24), Long.class);
 
     /**
      * Counts an attempt to handle a kanban. The count expires after an hour. Until then, a kanban that was
@@ -260,7 +260,7 @@ public final class RuleStore {
      *
      * @param erasures returns what to erase, given a rule's name
      */
-    public int eraseUnused(Collection<Instance> used, Function<String, Erasure> erasures, boolean dryRun) {
+    public int eraseUnused(Collection<Instance> used, Function<String, ErasureFilter> erasures, boolean dryRun) {
         int changed = 0;
         for (String key : unusedKeys(used)) {
             Map<String, String> stored = redis.<String, String>opsForHash().entries(key);

@@ -1,7 +1,7 @@
 package io.aion.status.rules.journal;
 
 import io.aion.kanban.KanbanId;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class FlowIds {
      * Returns a UUIDv7 that encodes the output's event time. The next rule and the template placeholder {@code {$time}}
      * read the time from this ID.
      */
-    String next(Output output) {
+    String next(RuleOutput output) {
         String content = output.key() + '\n' + output.time() + sorted(output.metadata());
         // Raise the ordinal until the ID differs from all recent ones.
         for (int ordinal = 0; ; ordinal++) {

@@ -11,7 +11,7 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.PublishTarget;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleInput;
 import io.aion.rules.RuleRefusalException;
@@ -84,7 +84,7 @@ public final class LinkedRule {
         }
 
         /** Called when the rule has handled the kanban. */
-        void handled(Kanban kanban, List<Output> outputs);
+        void handled(Kanban kanban, List<RuleOutput> outputs);
 
         /** Called when the rule has rejected the kanban. */
         void refused(String reason);
@@ -154,7 +154,7 @@ public final class LinkedRule {
     public boolean wake(long until) {
         boolean due = journal.nextTime() <= until;
         if (due) {
-            apply(byClock.wake(journal.state, journal.state.nextName(), until));
+            apply(byClock.wake(journal.state, journal.state.nextDueName(), until));
         }
         return due;
     }
@@ -221,7 +221,7 @@ public final class LinkedRule {
             // The ordinal makes an output's ID unique. If a receipt is logged in addition to the outputs, the receipt
             // has ordinal 0 and the outputs start at 1.
             int ordinal = forwardsEach ? 0 : 1;
-            for (Output output : step.outputs()) {
+            for (RuleOutput output : step.outputs()) {
                 // An output with another event time, such as a closed window, starts a flow of its own.
                 Trail outTrail = output.time() == time ? childTrail(trail, ordinal++, entered) : newFlowTrail(output);
                 if (forwardsEach) {
@@ -258,9 +258,9 @@ public final class LinkedRule {
      * @throws RuleRefusalException if the dry run exceeds the input's budget, the work that one kanban may cause
      */
     private void dryRun(Step step, RuleInput input, long now) {
-        for (Output output : step.outputs()) {
+        for (RuleOutput output : step.outputs()) {
             RuleInput forwarded = new RuleInput(
-                    output.kanban(), instance.service(), input.time(), input.arrived(), false, input.budget());
+                    output.kanban(), instance.service(), input.time(), input.arrivedAt(), false, input.budget());
             for (Instance target : definition.targetsInside(output.key()).orElse(List.of())) {
                 LinkedRule next = group.apply(target);
                 try {
@@ -282,13 +282,13 @@ public final class LinkedRule {
 
     private void apply(Step step) {
         journal.apply(step);
-        for (Output output : host.settlePayloads(null, step).outputs()) {
+        for (RuleOutput output : host.settlePayloads(null, step).outputs()) {
             encodeOrPark(output, newFlowTrail(output)).ifPresent(this::forward);
         }
     }
 
     /** Encodes an output. If it can't be sent, dead-letters its small fields and returns empty. */
-    private Optional<EncodedOutput> encodeOrPark(Output output, Trail trail) {
+    private Optional<EncodedOutput> encodeOrPark(RuleOutput output, Trail trail) {
         try {
             return Optional.of(encode(output, trail));
         } catch (InvalidKanbanException | KanbanRefused e) {
@@ -309,7 +309,7 @@ public final class LinkedRule {
     /**
      * Encodes an output. This validates its key and size, so that the group rejects the same outputs as a queue would.
      */
-    private EncodedOutput encode(Output output, Trail trail) {
+    private EncodedOutput encode(RuleOutput output, Trail trail) {
         Kanban kanban = output.kanban().withProcessNumber(instance.number());
         String key = PublishTarget.onAfterExchange(instance.service(), output.key(), instance.number())
                 .routingKey();
@@ -345,7 +345,7 @@ public final class LinkedRule {
                 parent.traceparent());
     }
 
-    private Trail newFlowTrail(Output output) {
+    private Trail newFlowTrail(RuleOutput output) {
         return Trail.first(flows.next(output), instance.service(), instance.number(), 0);
     }
 }

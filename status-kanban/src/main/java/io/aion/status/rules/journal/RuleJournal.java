@@ -3,7 +3,7 @@ package io.aion.status.rules.journal;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
-import io.aion.rules.Erasure;
+import io.aion.rules.ErasureFilter;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
 import io.aion.rules.StateEntry;
@@ -132,7 +132,7 @@ public final class RuleJournal {
      * Erases personal data from the stored fields of an instance that is not running. Returns the changes as a commit,
      * without writing them.
      */
-    public static Commit erase(Map<String, String> stored, Erasure erasure) {
+    public static Commit erase(Map<String, String> stored, ErasureFilter erasure) {
         RuleState state = new RuleState();
         Set<String> removed = new HashSet<>();
         stored.forEach((field, value) -> {
@@ -142,7 +142,7 @@ public final class RuleJournal {
             } else if (field.startsWith(OUTPUT)) {
                 // Only the content matters here, so the sequence and the instance are dummies.
                 UnsentOutput output = StoredValues.output(0, value, new Instance("", 0));
-                if (erasure.covers(
+                if (erasure.matches(
                         output.kanban().metadata(),
                         KanbanId.timestampMillis(output.trail().flow()).orElse(0))) {
                     removed.add(field);
@@ -151,7 +151,7 @@ public final class RuleJournal {
         });
         Map<String, String> written = new HashMap<>();
         if (stored.get(KIND) instanceof String kind) {
-            Step step = Rule.eraseRemoved(kind, state, erasure);
+            Step step = Rule.eraseStateOfRemoved(kind, state, erasure);
             step.removed().forEach(name -> removed.add(ENTRY + name));
             step.written().forEach((name, entry) -> written.put(ENTRY + name, StoredValues.entry(name, entry)));
         }
@@ -188,7 +188,7 @@ public final class RuleJournal {
     /** Advances the rule's clock. */
     public void advance(long millis) {
         now += millis;
-        if (now - storedNow >= STORE_CLOCK_EVERY && state.nextTime() != StateEntry.NEVER) {
+        if (now - storedNow >= STORE_CLOCK_EVERY && state.nextDueTime() != StateEntry.NEVER) {
             written.put(NOW, () -> Long.toString(now));
         }
     }
@@ -200,7 +200,7 @@ public final class RuleJournal {
 
     /** Returns when the rule's next timer is due, or {@link StateEntry#NEVER} if it has none. */
     public long nextTime() {
-        return state.nextTime();
+        return state.nextDueTime();
     }
 
     /** Applies a step's changes to the state. */

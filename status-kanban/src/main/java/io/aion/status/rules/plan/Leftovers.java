@@ -33,9 +33,9 @@ public final class Leftovers {
     /** Applies the next revision of {@code services.yml}. */
     public void apply(ServicesFile next) {
         ServicesFile before = file;
-        file = next.following(before);
+        file = next.withRenamesOf(before);
         MovedEdges.of(before, file).ifPresent(_ -> expectHold());
-        Map<String, Microservice> renamed = file.renamed();
+        Map<String, Microservice> renamed = file.servicesByFormerName();
         for (Microservice old : before.microservices().values()) {
             // A change of 'fast' or 'multiple' needs another type of queue. While the queue is recreated, kanban wait
             // in a second queue.

@@ -93,7 +93,7 @@ public record RuleDefinition(
 
     /** Returns whether this kind of rule declares the trait. */
     public boolean has(Trait trait) {
-        return ReadyMadeCatalog.has(kind(), trait);
+        return ReadyMadeCatalog.hasTrait(kind(), trait);
     }
 
     /** Creates the rule from its settings. */
@@ -133,7 +133,7 @@ public record RuleDefinition(
     public Optional<List<Instance>> targetsInside(String key) {
         // A key without an entry of its own falls back to 'default'. Some kinds of rule have keys that never fall back.
         boolean hasEntry =
-                readers.containsKey(key) || Rule.keysOnRequest(readyMade.name()).contains(key);
+                readers.containsKey(key) || Rule.optInKeys(readyMade.name()).contains(key);
         return Optional.ofNullable(inside.get(hasEntry ? key : Kanban.DEFAULT_KEY));
     }
 

@@ -4,7 +4,7 @@ import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names.Instance;
@@ -40,14 +40,14 @@ public final class RuleGroups {
     /** The removed instances that still drain their queues, each with the last revision that contained it. */
     private final Map<Instance, ServicesFile> leaving;
 
-    private final Function<Microservice, Limits> limits;
+    private final Function<Microservice, LimitTable> limits;
     private final Map<ServicesFile, InstanceRoutes> routesByFile = new IdentityHashMap<>();
     private final Map<Instance, Microservice> services = new LinkedHashMap<>();
     private final Map<Instance, Set<Instance>> senders = new HashMap<>();
 
-    private RuleGroups(ServicesFile file, Map<Instance, ServicesFile> leaving, Function<Microservice, Limits> limits) {
+    private RuleGroups(ServicesFile file, Map<Instance, ServicesFile> leaving, Function<Microservice, LimitTable> limits) {
         this.file = file;
-        renamed = file.renamed();
+        renamed = file.servicesByFormerName();
         this.limits = limits;
         this.leaving = leaving;
         for (Microservice service : file.microservices().values()) {
@@ -58,7 +58,7 @@ public final class RuleGroups {
         leaving.forEach((instance, last) ->
                 services.put(instance, last.microservice(instance.service()).orElseThrow()));
         services.forEach((sender, service) -> service.nextService().keySet().stream()
-                .flatMap(key -> localTargets(routes(sender).entry(service, key, sender.number())).stream())
+                .flatMap(key -> localTargets(routes(sender).destinationsOfEntry(service, key, sender.number())).stream())
                 .forEach(target ->
                         senders.computeIfAbsent(target, _ -> new HashSet<>()).add(sender)));
     }
@@ -72,14 +72,14 @@ public final class RuleGroups {
     public static Set<List<RuleDefinition>> of(
             ServicesFile file,
             Map<Instance, ServicesFile> leaving,
-            Function<Microservice, Limits> limits,
+            Function<Microservice, LimitTable> limits,
             String ownName) {
         return new RuleGroups(file, leaving, limits).groups(file.deviceName().isEmpty() ? ownName : file.deviceName());
     }
 
     /** Returns the given microservice and all local microservices whose kanban can reach it, directly or indirectly. */
     public static Set<String> upstreamOf(ServicesFile file, String service) {
-        RuleGroups graph = new RuleGroups(file, Map.of(), _ -> Limits.NONE);
+        RuleGroups graph = new RuleGroups(file, Map.of(), _ -> LimitTable.NONE);
         return reachable(new Instance(service, 1), graph.senders, _ -> true).stream()
                 .map(Instance::service)
                 .collect(Collectors.toSet());
@@ -139,7 +139,7 @@ public final class RuleGroups {
                 service.order() == Microservice.Order.STRICT,
                 service.inMemory(),
                 routes(rule).inMemoryKeys(service),
-                routes(rule).readers(service, rule.number()),
+                routes(rule).receiverCounts(service, rule.number()),
                 // The sources, such as cameras, whose outage leaves the rule without input.
                 reachable(rule, senders, one -> forwards(one) || service(one).has(Trait.SENDS_PAYLOADS)).stream()
                         .filter(one -> service(one).has(Trait.SOURCE) && !isRule(one))
@@ -225,7 +225,7 @@ public final class RuleGroups {
             known = queued.size();
             inside.clear();
             for (String key : service.nextService().keySet()) {
-                List<Destination> entry = routes.entry(service, key, rule.number());
+                List<Destination> entry = routes.destinationsOfEntry(service, key, rule.number());
                 List<Instance> targets = localTargets(entry);
                 // An entry is internal if all its targets are local rules that need no queue. An entry without targets
                 // is internal if it ends the flow, and the rule passes on each input.
@@ -267,12 +267,12 @@ public final class RuleGroups {
      */
     private List<Instance> localTargets(List<Destination> entry) {
         return entry.stream()
-                .filter(Destination::local)
+                .filter(Destination::isLocal)
                 .map(target -> new Instance(
                         renamed.get(target.service()) instanceof Microservice current
                                 ? current.name()
                                 : target.service(),
-                        target.number()))
+                        target.instanceNumber()))
                 .toList();
     }
 

@@ -10,7 +10,7 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
 import io.aion.status.cache.TestTemplates;
@@ -75,7 +75,7 @@ class UpstreamTest {
     private RuleDefinition rule(String name) throws IOException {
         ServicesView file = new ServicesView(Files.writeString(home.resolve("services.yml"), SERVICES));
         file.reload();
-        return RuleGroups.of(file.current(), Map.of(), _ -> Limits.NONE, "").stream()
+        return RuleGroups.of(file.current(), Map.of(), _ -> LimitTable.NONE, "").stream()
                 .flatMap(List::stream)
                 .filter(rule -> rule.instance().service().equals(name))
                 .findAny()

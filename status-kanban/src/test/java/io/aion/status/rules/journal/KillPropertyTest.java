@@ -8,10 +8,10 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
-import io.aion.rules.Limits;
-import io.aion.rules.Output;
+import io.aion.rules.LimitTable;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleInput;
-import io.aion.rules.RuleRun;
+import io.aion.rules.RuleRunner;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.status.rules.plan.RuleDefinition;
@@ -52,7 +52,7 @@ class KillPropertyTest {
               sink: {}
             """.getBytes(UTF_8), "services.yml").file().orElseThrow();
     private static final List<RuleDefinition> GROUP =
-            RuleGroups.of(FILE, Map.of(), _ -> Limits.NONE, "").iterator().next();
+            RuleGroups.of(FILE, Map.of(), _ -> LimitTable.NONE, "").iterator().next();
 
     private int kills;
 
@@ -66,8 +66,8 @@ class KillPropertyTest {
                     kills++;
                 }
 
-                List<Output> scaled = inMemory("scale", outputs(readings, "s"));
-                List<Output> rows = inMemory("rows", scaled);
+                List<RuleOutput> scaled = inMemory("scale", outputs(readings, "s"));
+                List<RuleOutput> rows = inMemory("rows", scaled);
                 Map.of("copy", rows, "peak", rows, "high", scaled, "silent", scaled)
                         .forEach((rule, inputs) -> assertThat(outputs(host.sent, rule))
                                 .as(rule)
@@ -80,18 +80,18 @@ class KillPropertyTest {
         });
     }
 
-    private static List<Output> inMemory(String rule, List<Output> inputs) {
-        RuleRun run = new RuleRun(FILE.rule(FILE.microservice(rule).orElseThrow()), Map.of(), END);
-        List<Output> outputs = new ArrayList<>();
+    private static List<RuleOutput> inMemory(String rule, List<RuleOutput> inputs) {
+        RuleRunner run = new RuleRunner(FILE.createRule(FILE.microservice(rule).orElseThrow()), Map.of(), END);
+        List<RuleOutput> outputs = new ArrayList<>();
         inputs.forEach(one -> outputs.addAll(run.receive(new RuleInput(one.kanban(), "", one.time(), END), END)));
         outputs.addAll(run.advance(2 * END));
         return outputs;
     }
 
-    private static List<Output> outputs(List<Message> messages, String sender) {
+    private static List<RuleOutput> outputs(List<Message> messages, String sender) {
         return distinct(messages).stream()
                 .filter(one -> one.trail().service().equals(sender))
-                .map(one -> new Output(one.kanban().withProcessNumber(0), one.time()))
+                .map(one -> new RuleOutput(one.kanban().withProcessNumber(0), one.time()))
                 .toList();
     }
 
@@ -244,7 +244,7 @@ class KillPropertyTest {
         public void entered(Trail trail) {}
 
         @Override
-        public void handled(Kanban kanban, List<Output> outputs) {}
+        public void handled(Kanban kanban, List<RuleOutput> outputs) {}
 
         @Override
         public void receipt(Trail trail) {}

@@ -2,7 +2,7 @@ package io.aion.status.rules.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.services.parser.ServicesParser;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.status.rules.plan.RuleGroups;
@@ -147,7 +147,7 @@ class RuleModelTest {
                                             .file()
                                             .orElseThrow(),
                                     Map.of(),
-                                    _ -> Limits.NONE,
+                                    _ -> LimitTable.NONE,
                                     ""),
                             Comparator.comparingInt(List::size)));
         }

@@ -3,7 +3,7 @@ package io.aion.status.rules.journal;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
-import io.aion.rules.Output;
+import io.aion.rules.RuleOutput;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names.Instance;
 import java.util.ArrayList;
@@ -151,7 +151,7 @@ final class SimulatedGroup implements LinkedRule.Host {
     public void entered(Trail trail) {}
 
     @Override
-    public void handled(Kanban kanban, List<Output> outputs) {}
+    public void handled(Kanban kanban, List<RuleOutput> outputs) {}
 
     @Override
     public void receipt(Trail trail) {}

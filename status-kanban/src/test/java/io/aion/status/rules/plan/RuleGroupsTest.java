@@ -3,7 +3,7 @@ package io.aion.status.rules.plan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.rules.Limits;
+import io.aion.rules.LimitTable;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.util.List;
@@ -42,7 +42,7 @@ class RuleGroupsTest {
         ServicesFile file = ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
-        RuleDefinition alarm = RuleGroups.of(file, Map.of(), _ -> Limits.NONE, "")
+        RuleDefinition alarm = RuleGroups.of(file, Map.of(), _ -> LimitTable.NONE, "")
                 .iterator()
                 .next()
                 .getFirst();
@@ -63,7 +63,7 @@ class RuleGroupsTest {
         ServicesFile file = ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
-        return RuleGroups.of(file, Map.of(), _ -> Limits.NONE, "").stream()
+        return RuleGroups.of(file, Map.of(), _ -> LimitTable.NONE, "").stream()
                 .map(group ->
                         group.stream().map(rule -> rule.instance().service()).collect(Collectors.joining()))
                 .sorted()

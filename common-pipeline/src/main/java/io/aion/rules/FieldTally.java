@@ -1,0 +1,229 @@
+package io.aion.rules;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregates the values of one field within one time window: count, sum, minimum and so on. A tally is a mutable copy
+ * of a JSON object in the rule's state, and {@link #toStoredValue} returns the object to store again. Sums are decimal strings,
+ * so that they are exact and independent of the order of kanban.
+ */
+final class FieldTally {
+
+    /**
+     * The maximum number of values for the function {@code list}, because each kanban rewrites the whole list. The
+     * setting {@code split}, which turns a list back into kanban, has the same limit.
+     */
+    private static final int MAX_LIST_VALUES = 1_000;
+    /** The maximum size of a list, which is a quarter of the maximum size of a kanban. */
+    private static final int MAX_LIST_BYTES = 256 * 1024;
+    /**
+     * The maximum number of distinct values ("states", such as running or idle) whose durations the function
+     * {@code seconds} sums. It is enough for a machine's states in a shift, but a measured value soon exceeds it.
+     */
+    private static final int MAX_STATES = 200;
+
+    private final Map<String, @Nullable Object> aggregates;
+
+    FieldTally(@Nullable Object stored) {
+        aggregates = new HashMap<>(Metadata.asObject(stored));
+    }
+
+    Map<String, @Nullable Object> toStoredValue() {
+        return aggregates;
+    }
+
+    /**
+     * Stores a quality problem: under "doubt" if it came with a value, and under "fault" if the value could not be
+     * read.
+     */
+    void recordFault(Object reason, boolean hasValue) {
+        aggregates.put(hasValue ? "doubt" : "fault", reason);
+    }
+
+    /**
+     * Returns why the results are unreliable, or null if they are reliable. A failed read counts only if the window has
+     * no value at all.
+     */
+    @Nullable
+    Object fault() {
+        return aggregates.get(aggregates.containsKey("count") ? "doubt" : "fault");
+    }
+
+    void add(Object value, long time) {
+        addToCount("count", 1);
+        if (time < Metadata.getLong(aggregates, "firstAt", Long.MAX_VALUE)) {
+            aggregates.put("first", value);
+            aggregates.put("firstAt", time);
+        }
+        if (time >= Metadata.getLong(aggregates, "lastAt", Long.MIN_VALUE)) {
+            aggregates.put("last", value);
+            aggregates.put("lastAt", time);
+        }
+        if (value instanceof Number number) {
+            BigDecimal exact = Decimals.of(number);
+            if (!(aggregates.get("min") instanceof Number min) || exact.compareTo(Decimals.of(min)) < 0) {
+                aggregates.put("min", number);
+            }
+            if (!(aggregates.get("max") instanceof Number max) || exact.compareTo(Decimals.of(max)) > 0) {
+                aggregates.put("max", number);
+            }
+            addToCount("numbers", 1);
+            addToSum("sum", exact);
+        }
+    }
+
+    /**
+     * Adds a counter's gain over the given duration. Also subtracts any earlier gain that has proved wrong, as when an
+     * apparent reset was only a bad reading. If that overcount exceeds this window's increase, it belongs to an earlier
+     * window and is ignored.
+     */
+    void addIncrease(CounterIncrease.Change change, long millis) {
+        addToCount("increaseMillis", millis);
+        boolean isOvercountInWindow = change.overcount().compareTo(Decimals.readStored(aggregates, "increase")) <= 0;
+        addToSum("increase", isOvercountInWindow ? change.gain().subtract(change.overcount()) : change.gain());
+    }
+
+    /** Returns the period over which the increase was measured, which starts at the last value before this window. */
+    long increaseMillis() {
+        return Metadata.getLong(aggregates, "increaseMillis", 0);
+    }
+
+    /**
+     * Adds a value to the list.
+     *
+     * @param sortTies whether values with the same time are ordered by their text instead of by arrival
+     */
+    void addToList(String field, Object value, long time, boolean sortTies) {
+        List<Map<String, @Nullable Object>> items = copyOfList();
+        items.add(Map.of("at", time, "value", value));
+        if (items.size() > MAX_LIST_VALUES || Metadata.estimateSize(items) > MAX_LIST_BYTES) {
+            throw new RuleRefusalException("the list of " + field + " is full: it takes " + MAX_LIST_VALUES + " values, or "
+                    + (MAX_LIST_BYTES >> 10) + " KiB; choose shorter windows");
+        }
+        Comparator<Map<String, @Nullable Object>> byTime =
+                Comparator.comparingLong(item -> Metadata.getLong(item, "at"));
+        items.sort(sortTies ? byTime.thenComparing(item -> String.valueOf(item.get("value"))) : byTime);
+        aggregates.put("list", items);
+    }
+
+    /**
+     * Rejects a value that can't serve as a state for the function {@code seconds}, which sums the time spent in each
+     * state.
+     */
+    void checkUsableAsState(String field, Object value) {
+        if (value instanceof Map || value instanceof List || value.toString().length() > SeriesGrouping.MAX_KEY_LENGTH) {
+            throw new RuleRefusalException(field + " is " + Metadata.describeType(value)
+                    + ", but seconds needs a number, true, false, or a text of at most " + SeriesGrouping.MAX_KEY_LENGTH
+                    + " characters");
+        }
+        if (copyOfStateMillis().size() >= MAX_STATES && !copyOfStateMillis().containsKey(Metadata.toText(value))) {
+            throw new RuleRefusalException(field + " has had " + MAX_STATES
+                    + " values in this window, which is the limit of seconds; let a compute turn it into a few states");
+        }
+    }
+
+    /**
+     * Records that the field had the value for the given duration. "area" sums value times duration, for the
+     * time-weighted mean.
+     */
+    void addDuration(Object value, long millis, List<String> functions) {
+        if (functions.contains("seconds")) {
+            Map<String, @Nullable Object> millisByState = copyOfStateMillis();
+            millisByState.put(Metadata.toText(value), Metadata.getLong(millisByState, Metadata.toText(value), 0) + millis);
+            aggregates.put("millisIn", millisByState);
+        }
+        if (value instanceof Number number) {
+            addToCount("millis", millis);
+            addToSum("area", Decimals.of(number).multiply(BigDecimal.valueOf(millis)));
+        }
+    }
+
+    /**
+     * Returns the result of a function such as {@code mean}.
+     *
+     * @param sumIfEmpty the sum, increase and rate of a window without numbers
+     */
+    @Nullable
+    Object result(String function, @Nullable Long sumIfEmpty) {
+        return switch (function) {
+            case "count" -> aggregates.getOrDefault("count", 0L);
+            case "sum", "increase" ->
+                aggregates.containsKey("numbers") ? toFiniteNumber(Decimals.readStored(aggregates, function)) : sumIfEmpty;
+            case "rate" -> aggregates.containsKey("numbers") ? rate() : sumIfEmpty;
+            case "mean" -> quotient("sum", "numbers");
+            case "timeMean" -> quotient("area", "millis");
+            case "list" -> copyOfList().stream().map(item -> item.get("value")).toList();
+            case "seconds" -> {
+                Map<String, @Nullable Object> durations = copyOfStateMillis();
+                durations.replaceAll((state, _) -> Decimals.toSeconds(Metadata.getLong(durations, state)));
+                yield durations;
+            }
+            default -> aggregates.get(function);
+        };
+    }
+
+    /** Removes the matching individual values, but keeps counts and sums. */
+    void erase(Predicate<@Nullable Object> shouldErase) {
+        for (String key : List.of("first", "last", "min", "max")) {
+            aggregates.computeIfPresent(key, (_, value) -> shouldErase.test(value) ? null : value);
+        }
+        List<Map<String, @Nullable Object>> items = copyOfList();
+        if (items.removeIf(item -> shouldErase.test(item.get("value")))) {
+            aggregates.put("list", items);
+        }
+        Map<String, @Nullable Object> millisByState = copyOfStateMillis();
+        if (millisByState.keySet().removeIf(shouldErase::test)) {
+            aggregates.put("millisIn", millisByState);
+        }
+    }
+
+    private List<Map<String, @Nullable Object>> copyOfList() {
+        List<Map<String, @Nullable Object>> items = new ArrayList<>();
+        Metadata.asList(aggregates.get("list")).forEach(item -> items.add(Metadata.asObject(item)));
+        return items;
+    }
+
+    private Map<String, @Nullable Object> copyOfStateMillis() {
+        return new TreeMap<>(Metadata.asObject(aggregates.get("millisIn")));
+    }
+
+    private void addToCount(String key, long amount) {
+        aggregates.put(key, Metadata.getLong(aggregates, key, 0) + amount);
+    }
+
+    private void addToSum(String key, BigDecimal amount) {
+        aggregates.put(key, Decimals.readStored(aggregates, key).add(amount).toString());
+    }
+
+    private @Nullable Double quotient(String sumKey, String countKey) {
+        return aggregates.get(countKey) instanceof Number divisor
+                ? Decimals.readStored(aggregates, sumKey)
+                        .divide(Decimals.of(divisor), MathContext.DECIMAL128)
+                        .doubleValue()
+                : null;
+    }
+
+    /** Returns the increase per second, or null if it overflows. */
+    private @Nullable Object rate() {
+        double rate = increaseMillis() == 0
+                ? 0
+                : Decimals.readStored(aggregates, "increase")
+                        .divide(BigDecimal.valueOf(increaseMillis(), 3), MathContext.DECIMAL128)
+                        .doubleValue();
+        return Double.isFinite(rate) ? rate : null;
+    }
+
+    /** Converts a decimal, or returns null if it is too large for a kanban. */
+    private static @Nullable Object toFiniteNumber(BigDecimal decimal) {
+        return Double.isFinite(decimal.doubleValue()) ? Decimals.toNumber(decimal) : null;
+    }
+}

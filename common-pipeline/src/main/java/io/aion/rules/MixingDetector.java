@@ -1,0 +1,87 @@
+package io.aion.rules;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects when a rule's state mixes the values of one field from two origins, such as two machines, and provides the
+ * text for a health alert. This does not affect any output, so it is not persisted.
+ *
+ * <p>A rule keeps separate state for each <em>series</em> of kanban. Users can choose the field that separates the
+ * series with the setting {@code by}.
+ */
+final class MixingDetector {
+
+    /**
+     * How long the alert lasts after a single change of origin. It expires, because the change may only be a renamed
+     * machine.
+     */
+    private static final long ALERT_DURATION_MILLIS = 600_000;
+
+    private final RuleSources sources;
+    /** Whether the user has chosen what to mix, with {@code by} or {@code combine: yes}. Nothing is reported then. */
+    private final boolean isMixingIntended;
+    /** The last origin for each pair of series and field. */
+    private final Map<List<String>, Origin> lastOrigins = new HashMap<>();
+
+    private String alertText = "";
+    /** When the alert ends. A second change of origin makes it permanent, with {@link Long#MAX_VALUE}. */
+    private long alertUntil;
+
+    MixingDetector(RuleSettings settings) {
+        sources = settings.context.sources();
+        isMixingIntended = settings.has("by") || settings.allowsMixing();
+    }
+
+    /** Records that these fields of the input are added to the state of the given series. */
+    synchronized void record(String series, Collection<String> fields, RuleInput input) {
+        if (isMixingIntended || alertUntil == Long.MAX_VALUE) {
+            return;
+        }
+        if (lastOrigins.size() > RuleState.MAX_ENTRIES) {
+            lastOrigins.clear();
+        }
+        Origin inputOrigin = Origin.of(input.metadata(), sources.sourceOf(input.sender()));
+        boolean hasAlertedBefore = !alertText.isEmpty();
+        for (String field : fields) {
+            Origin origin =
+                    sources.groupingOf(field) instanceof String by ? groupOrigin(by, input.metadata()) : inputOrigin;
+            if (!origin.displayName().isEmpty()
+                    && lastOrigins.put(List.of(series, field), origin) instanceof Origin previous
+                    && previous.differsFrom(origin)) {
+                alertText =
+                        "it mixes '%s' of %s and %s, so one can hide the other; keep them apart with 'by', or write combine: yes"
+                                .formatted(
+                                        field,
+                                        AlarmSettings.truncate(previous.displayName()),
+                                        AlarmSettings.truncate(origin.displayName()));
+                alertUntil = hasAlertedBefore ? Long.MAX_VALUE : input.arrivedAt() + ALERT_DURATION_MILLIS;
+            }
+        }
+    }
+
+    /** Returns the text of the health alert, or empty if there is none at this time. */
+    synchronized Optional<String> currentAlert(long now) {
+        return now < alertUntil ? Optional.of(alertText) : Optional.empty();
+    }
+
+    /**
+     * Returns the origin of a value that an upstream rule has kept or aggregated, given that rule's {@code by}.
+     *
+     * <p>The origin is the value of the {@code by} field in two cases: the field names an MQTT topic, machine or
+     * camera, or the kanban is a window rule's output and there are several sources. Otherwise it is the kanban's
+     * machine. Without {@code by}, the origin is empty, and the value is not checked.
+     */
+    private Origin groupOrigin(String by, Map<String, @Nullable Object> metadata) {
+        boolean byIdentifiesOrigin = by.startsWith("mqtt.") || by.startsWith("machine.") || by.equals("camera");
+        boolean usesByValue = !by.isEmpty() && (byIdentifiesOrigin || (sources.several() && metadata.containsKey("window")));
+        return new Origin(
+                usesByValue ? TagValues.groupName(metadata, by, "") : by.isEmpty() ? "" : MachineId.ofMachineOrDevice(metadata, ""),
+                "",
+                "");
+    }
+}

@@ -1,0 +1,54 @@
+package io.aion.rules;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes where the kanban of a stateful rule come from, according to {@code services.yml}.
+ *
+ * <p>A source is the microservice at which the kanban originate, typically a connector that reads one or more machines.
+ * A sender is a microservice that sends directly to the rule. In {@code plc -> convert -> alarm}, the alarm's source is
+ * {@code plc}, and its sender is {@code convert}. A machine's ID starts with the name of its source.
+ *
+ * @param several whether there is more than one source or machine
+ * @param groups maps each field that an upstream rule keeps or aggregates to the grouping field of that rule (its
+ *     setting {@code by}), which may be empty
+ * @param bySender the source of each sender that has only one source
+ * @param formerNames the previous name of each renamed source
+ * @param maxGaps for each sender with a known sending interval, the time without a kanban after which its machine
+ *     counts as silent
+ */
+public record RuleSources(
+        boolean several,
+        Map<String, String> groups,
+        Map<String, String> bySender,
+        Map<String, String> formerNames,
+        Map<String, Long> maxGaps) {
+
+    /** The value for a rule without known sources. */
+    public static final RuleSources NONE = new RuleSources(false, Map.of(), Map.of(), Map.of(), Map.of());
+
+    /** Returns the only source behind a sender, or else the sender. */
+    String sourceOf(String sender) {
+        return bySender.getOrDefault(sender, sender);
+    }
+
+    /**
+     * Returns whether the ID is that of the only machine or camera that feeds the rule. Such a machine needs no name.
+     */
+    boolean isOnlyOrigin(String id) {
+        return !several && (bySender.containsValue(id) || formerNames.containsValue(id));
+    }
+
+    /** Returns the name that a machine had before its connector was renamed, or else its current name. */
+    String formerName(String id) {
+        String source = MachineId.connectorOf(id);
+        return formerNames.getOrDefault(source, source) + id.substring(source.length());
+    }
+
+    /** Returns the {@code by} of the upstream rule that keeps or aggregates the field, or null if no rule does. */
+    @Nullable
+    String groupingOf(String field) {
+        return groups.isEmpty() ? null : groups.get(PartialReadings.rootField(field));
+    }
+}

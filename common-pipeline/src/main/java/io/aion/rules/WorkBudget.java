@@ -1,0 +1,65 @@
+package io.aion.rules;
+
+/**
+ * Limits the work that one kanban may cause in a rule. After a {@code split}, the same budget also covers the
+ * downstream rules that are committed together with that rule. The budget counts work instead of measuring time, so
+ * that the result does not depend on the device's load. Not thread-safe.
+ */
+public final class WorkBudget {
+
+    /**
+     * The maximum amount by which the outputs may exceed the input, as measured by {@link Metadata#estimateSize}. Committing
+     * them needs about five times as much heap.
+     */
+    private static final long MAX_GROWTH_BYTES = 4 << 20;
+
+    private static final int MAX_SPLIT_PARTS = 10_000;
+
+    /** The maximum number of steps in evaluating expressions. It is five times the limit of a single expression. */
+    private static final long MAX_STEPS = 5_000_000;
+
+    private long growthBytes;
+    private int splitParts;
+    private long steps;
+
+    /** Charges the bytes by which the outputs exceed their input. */
+    void addGrowth(long amount) {
+        growthBytes += amount;
+        check();
+    }
+
+    /** Charges one output of a {@code split}. */
+    void addSplitPart() {
+        splitParts++;
+        check();
+    }
+
+    void addSteps(long amount) {
+        steps += amount;
+        check();
+    }
+
+    /**
+     * Checks the limits.
+     *
+     * @throws RuleRefusalException with the cause and advice, if a limit is exceeded
+     */
+    public void check() {
+        if (growthBytes > MAX_GROWTH_BYTES) {
+            throw new RuleRefusalException("it would grow by more than " + (MAX_GROWTH_BYTES >> 20)
+                    + " MiB, here or in the rules that follow. "
+                    + (splitParts > 1
+                            ? "'split' copies all other fields into each output. Filter with 'where', 'drop' fields"
+                                    + " in a compute before it, or let an alarm with 'limits' judge the tags"
+                            : "Put large data in a file"));
+        }
+        if (splitParts > MAX_SPLIT_PARTS) {
+            throw new RuleRefusalException("'split' would make more than " + MAX_SPLIT_PARTS
+                    + " kanban of it, here and in the rules that follow; send shorter lists, or filter with 'where'");
+        }
+        if (steps > MAX_STEPS) {
+            throw new RuleRefusalException("it takes more than " + MAX_STEPS
+                    + " steps, here or in the rules that follow; compute before 'split' what all elements share");
+        }
+    }
+}

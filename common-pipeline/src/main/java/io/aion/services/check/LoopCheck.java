@@ -1,0 +1,125 @@
+package io.aion.services.check;
+
+import io.aion.catalog.Trait;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.NamedQueues;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds routing loops that no kanban can leave. A loop with a reachable exit is not reported, because the microservices
+ * choose their connection keys at run time.
+ *
+ * <p>A microservice is an exit if, for example, its {@code nextService} has no {@code default} entry or has a key
+ * without targets. So is a microservice that sends to another device or to a queue named in its {@code env}.
+ */
+public final class LoopCheck implements ServicesCheck {
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        Set<String> trapped = findTrapped(draft);
+        Set<String> visited = new HashSet<>();
+        for (String start : trapped) {
+            // All targets of a trapped microservice are trapped too, so following first targets must end in a loop.
+            // Report each loop once.
+            LinkedHashSet<String> path = new LinkedHashSet<>();
+            String current = start;
+            while (!visited.contains(current) && path.add(current)) {
+                current = firstTarget(draft, current);
+            }
+            if (!visited.contains(current)) {
+                reportLoop(draft, loopFrom(path, current), faults);
+            }
+            visited.addAll(path);
+        }
+    }
+
+    private static void reportLoop(ServicesDraft draft, List<String> loop, Faults faults) {
+        Microservice first = draft.file().microservices().get(loop.getFirst());
+        if (first != null) {
+            // The message lists at most 10 microservices, and ends with the first one again.
+            List<String> shownNames = new ArrayList<>(loop.size() <= 10 ? loop : loop.subList(0, 10));
+            shownNames.add(loop.size() <= 10 ? first.name() : "... -> " + first.name());
+            faults.error(
+                    draft.keyPositionOf(first, "nextService"),
+                    "a loop without a way out: " + String.join(" -> ", shownNames)
+                            + "; every connection key leads back, so no kanban ever ends",
+                    "add a key to one of them that leads elsewhere or ends the flow: 'done: []'");
+        }
+    }
+
+    /** Returns the microservices from which no exit is reachable, in file order. */
+    private static Set<String> findTrapped(ServicesDraft draft) {
+        Map<String, List<String>> senders = new HashMap<>();
+        Deque<String> pending = new ArrayDeque<>();
+        Set<String> reachingExit = new HashSet<>();
+        for (Microservice service : draft.file().microservices().values()) {
+            if (isExit(draft, service)) {
+                pending.add(service.name());
+                reachingExit.add(service.name());
+            }
+            service.nextService()
+                    .values()
+                    .forEach(targets ->
+                            targets.forEach(next -> senders.computeIfAbsent(next.name(), n -> new ArrayList<>())
+                                    .add(service.name())));
+        }
+        // Search backwards from the exits: the senders of a microservice that reaches an exit reach it too.
+        while (!pending.isEmpty()) {
+            for (String sender : senders.getOrDefault(pending.remove(), List.of())) {
+                if (reachingExit.add(sender)) {
+                    pending.add(sender);
+                }
+            }
+        }
+        Set<String> trapped = new LinkedHashSet<>(draft.file().microservices().keySet());
+        trapped.removeAll(reachingExit);
+        return trapped;
+    }
+
+    /**
+     * Returns whether a kanban can leave the graph at this microservice. Invalid or unknown targets count as exits, to
+     * avoid a second error.
+     */
+    private static boolean isExit(ServicesDraft draft, Microservice service) {
+        Map<String, ?> services = draft.file().microservices();
+        return service.withoutKanban()
+                // Most connectors consume their input, and use nextService only for the flows that they start.
+                || (service.readyMade().isPresent() && !forwardsAll(service))
+                || !draft.isValid(service, "nextService")
+                || !service.nextService().containsKey("default")
+                || NamedQueues.of(service).map(queues -> !queues.to().isEmpty()).orElse(false)
+                || service.nextService().values().stream()
+                        .anyMatch(targets -> targets.isEmpty()
+                                || targets.stream()
+                                        .anyMatch(next -> !next.device().isEmpty() || !services.containsKey(next.name())));
+    }
+
+    /** Returns whether the microservice is built in, and passes on every kanban without a {@code where} filter. */
+    private static boolean forwardsAll(Microservice service) {
+        return service.readyMade()
+                .filter(readyMade -> readyMade.has(Trait.HANDS_ON_EACH)
+                        && !readyMade.settings().containsKey("where"))
+                .isPresent();
+    }
+
+    private static String firstTarget(ServicesDraft draft, String name) {
+        Microservice service = draft.file().microservices().get(name);
+        return service == null
+                ? name
+                : service.nextService().values().iterator().next().getFirst().name();
+    }
+
+    private static List<String> loopFrom(Set<String> path, String first) {
+        List<String> names = List.copyOf(path);
+        return names.subList(names.indexOf(first), names.size());
+    }
+}

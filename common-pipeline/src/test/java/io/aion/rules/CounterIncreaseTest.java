@@ -1,0 +1,84 @@
+package io.aion.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class CounterIncreaseTest {
+
+    @Test
+    void aDipBooksNothing() {
+        gives(1, "52000.5 52001.0 52000.9 52001.5");
+        gives(2, "52000 52001 0 52002");
+        gives(1, "52000 52001 0 0 0 52001");
+        gives(2, "52000 52001 31000 52002");
+        gives(2, "52000 52001 50000 52002");
+        gives(2, "100 101 98 99 102");
+    }
+
+    @Test
+    void aRestartAndAWrapCount() {
+        gives(3, "40000 40001 0 1 2");
+        gives(901, "40000 40001 900 900");
+        gives(10_536, "60000 5000");
+        gives(902, "40000 40001 900 901");
+        gives(10, "65530 65535 0 4");
+        gives(200, "0 50 100 0 50 100");
+        gives(3, "0 1 0 1 0 1");
+    }
+
+    @Test
+    void aWindowTakesBackAWrongReadingThatLookedRight() {
+        assertThat(total("1h", "40000 40001 7 40002")).isEqualTo(2);
+        assertThat(total("1h", "40000 40001 65535 40002")).isEqualTo(2);
+    }
+
+    @Test
+    void aResetNearTheEndOfTheRangeIsNoWrap() {
+        gives(4, "49999 50000 50001 0 0 1 2");
+        gives(120, "63000 63060 30 60");
+        gives(1, "60000 60000 0 1");
+        gives(10_540, "55000 60000 4");
+    }
+
+    @Test
+    void aWrapDuringAGapCounts() {
+        RuleBench bench = new RuleBench("window: {every: 8h, fields: {v: [increase]}, counterBits: {v: 16}}")
+                .live(0, "{v: 60000}")
+                .live(1_000, "{v: 60001}")
+                .live(5_540_000, "{v: 4}");
+        assertThat(bench.until(30_000_000).take("v.increase")).containsExactly(5_540L);
+    }
+
+    @Test
+    void aGapIsNamedAndLeavesTheRateAsItWas() {
+        RuleBench bench = new RuleBench("window: {every: 10s, fields: {v: [increase, rate]}}")
+                .live(9_000, "{v: 500}")
+                .live(19_000, "{v: 520}")
+                .live(108_000, "{v: null}")
+                .live(109_000, "{v: 700}");
+        assertThat(bench.until(200_000).take("v"))
+                .containsExactly(
+                        RuleBench.json("{increase: 0, rate: 0.0}"),
+                        RuleBench.json("{increase: 20, rate: 2.0}"),
+                        RuleBench.json("{increase: 180, rate: 2.0, increaseSeconds: 90}"));
+    }
+
+    private static void gives(double total, String values) {
+        assertThat(total("1h", values)).as("%s in one window", values).isEqualTo(total);
+        assertThat(total("1s", values)).as("%s in a window each", values).isEqualTo(total);
+    }
+
+    private static double total(String every, String values) {
+        RuleBench bench =
+                new RuleBench("window: {every: " + every + ", fields: {v: [increase]}, counterBits: {v: 16}}");
+        long time = 0;
+        for (String value : values.split(" ", -1)) {
+            bench.live(time, "{v: " + value + "}");
+            time += 1_000;
+        }
+        return bench.until(4_000_000).take("v.increase").stream()
+                .mapToDouble(one -> ((Number) one).doubleValue())
+                .sum();
+    }
+}
