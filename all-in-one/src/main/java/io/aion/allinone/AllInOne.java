@@ -24,7 +24,7 @@ public class AllInOne {
     public static void main(String[] args) {
         new SpringApplicationBuilder(AllInOne.class)
                 .initializers(BootConnections::apply)
-                .properties(ServiceProgram.readiness(AionService.all()))
+                .properties(ServiceProgram.readinessProperty(AionService.all()))
                 .run(args);
     }
 

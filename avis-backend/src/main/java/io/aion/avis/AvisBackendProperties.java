@@ -1,6 +1,6 @@
 package io.aion.avis;
 
-import static io.aion.spring.SettingRules.positive;
+import static io.aion.spring.PropertyAssert.requirePositive;
 
 import io.aion.avis.gateway.ApiGatewaySettings;
 import io.aion.avis.logs.forward.ForwardSettings;
@@ -54,7 +54,7 @@ public record AvisBackendProperties(
             @DefaultValue("1h") Duration learn) {
 
         public Picks {
-            positive("aion.avis-backend.picks.max-groups", maxGroups);
+            requirePositive("aion.avis-backend.picks.max-groups", maxGroups);
         }
 
         PickLimits limits() {
@@ -79,9 +79,9 @@ public record AvisBackendProperties(
             @DefaultValue("10s") Duration storeTimeout) {
 
         public Logs {
-            positive("aion.avis-backend.logs.max-age", maxAge.toMillis());
-            positive("aion.avis-backend.logs.max-size", maxSize.toBytes());
-            positive("aion.avis-backend.logs.store-timeout", storeTimeout.toMillis());
+            requirePositive("aion.avis-backend.logs.max-age", maxAge.toMillis());
+            requirePositive("aion.avis-backend.logs.max-size", maxSize.toBytes());
+            requirePositive("aion.avis-backend.logs.store-timeout", storeTimeout.toMillis());
         }
 
         LogRetention retention() {
@@ -111,7 +111,7 @@ public record AvisBackendProperties(
             @DefaultValue("") String sslBundle) {
 
         public Forward {
-            positive("aion.avis-backend.forward.max-connections", maxConnections);
+            requirePositive("aion.avis-backend.forward.max-connections", maxConnections);
             if (users.stream().anyMatch(user -> user.indexOf(':') < 1)) {
                 throw new IllegalArgumentException("aion.avis-backend.forward.users must be NAME:PASSWORD each");
             }
@@ -231,10 +231,10 @@ public record AvisBackendProperties(
             validateAddress("kanban-replicator", kanbanReplicator);
             validateAddress("data-sweeper", dataSweeper);
             validateAddress("send-anything", sendAnything);
-            positive("aion.avis-backend.gateway.calls", calls);
-            positive("aion.avis-backend.gateway.connect-within", connectWithin.toMillis());
-            positive("aion.avis-backend.gateway.answer-within", answerWithin.toMillis());
-            positive("aion.avis-backend.gateway.silence", silence.toMillis());
+            requirePositive("aion.avis-backend.gateway.calls", calls);
+            requirePositive("aion.avis-backend.gateway.connect-within", connectWithin.toMillis());
+            requirePositive("aion.avis-backend.gateway.answer-within", answerWithin.toMillis());
+            requirePositive("aion.avis-backend.gateway.silence", silence.toMillis());
         }
 
         ApiGatewaySettings settings() {

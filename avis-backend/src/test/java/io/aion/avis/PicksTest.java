@@ -218,7 +218,7 @@ class PicksTest {
         Wanted wanted = new Wanted(
                 Person.of("key", "anna", List.of()), null, Instant.now().plusSeconds(1), List.of(), false);
         HttpResponse<String> answer =
-                send("POST", Wanted.LINES, JsonMapper.shared().writeValueAsString(wanted));
+                send("POST", Wanted.LOG_LINES_PATH, JsonMapper.shared().writeValueAsString(wanted));
         assertThat(answer.body()).contains("\"gone\":2");
         assertThat(pick("gate").path("text").stringValue()).isEqualTo("lost");
         write("gate", 1, "ERROR no badge");
@@ -228,7 +228,7 @@ class PicksTest {
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
         write("gate", 1, "\u001B[1mben\u001B[0m came in");
         Wanted ahead = new Wanted(Person.of("key", "ben", List.of()), null, yesterday, List.of(), false);
-        assertThat(send("POST", Wanted.LINES, JsonMapper.shared().writeValueAsString(ahead.includingFuture(yesterday)))
+        assertThat(send("POST", Wanted.LOG_LINES_PATH, JsonMapper.shared().writeValueAsString(ahead.includingFuture(yesterday)))
                         .body())
                 .contains("\"gone\":1");
     }

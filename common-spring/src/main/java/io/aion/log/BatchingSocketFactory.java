@@ -24,19 +24,19 @@ final class BatchingSocketFactory extends SocketFactory {
 
     /**
      * If fewer bytes are available after a delay, there is little traffic. A second delay follows,
-     * {@link #QUIET_FACTOR} times as long.
+     * {@link #LOW_TRAFFIC_DELAY_FACTOR} times as long.
      */
-    private static final int FEW_BYTES = 8 << 10;
+    private static final int LOW_TRAFFIC_BYTES = 8 << 10;
 
-    private static final int QUIET_FACTOR = 4;
+    private static final int LOW_TRAFFIC_DELAY_FACTOR = 4;
 
     /**
      * If this much was read since the last delay, the prefetch or the TCP window may have been full. The next delay is
      * then short, to let the reader catch up.
      */
-    private static final int MANY_BYTES = 24 << 10;
+    private static final int HIGH_TRAFFIC_BYTES = 24 << 10;
 
-    private static final long SHORT_PAUSE_NANOS = 5_000_000;
+    private static final long SHORT_DELAY_NANOS = 5_000_000;
 
     /**
      * The number of unprocessed bytes above which reading stops. More may arrive with TLS, which does not use these
@@ -46,9 +46,9 @@ final class BatchingSocketFactory extends SocketFactory {
 
     private static final long BACKLOG_POLL_NANOS = 10_000_000;
 
-    private final long pauseNanos;
+    private final long delayNanos;
     /** The number of callers that have disabled the delay and not yet enabled it again. */
-    private final AtomicInteger urgentCallers = new AtomicInteger();
+    private final AtomicInteger disableCount = new AtomicInteger();
     private final AtomicLong pendingBytes = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition delayDisabled = lock.newCondition();
@@ -56,17 +56,17 @@ final class BatchingSocketFactory extends SocketFactory {
     /**
      * Creates a factory.
      *
-     * @param pause the read delay, which is up to five times longer when there is little traffic
+     * @param readDelay the read delay, which is up to five times longer when there is little traffic
      */
-    BatchingSocketFactory(Duration pause) {
-        pauseNanos = pause.toNanos();
+    BatchingSocketFactory(Duration readDelay) {
+        delayNanos = readDelay.toNanos();
     }
 
     /** Disables the delay until {@link #enableDelay}. */
     void disableDelay() {
         lock.lock();
         try {
-            urgentCallers.incrementAndGet();
+            disableCount.incrementAndGet();
             delayDisabled.signalAll();
         } finally {
             lock.unlock();
@@ -75,11 +75,11 @@ final class BatchingSocketFactory extends SocketFactory {
 
     /** Ends the effect of one {@link #disableDelay}. */
     void enableDelay() {
-        urgentCallers.decrementAndGet();
+        disableCount.decrementAndGet();
     }
 
     /** Adjusts the count of unprocessed bytes: positive on arrival, and negative after processing. */
-    void addPending(long bytes) {
+    void addPendingBytes(long bytes) {
         pendingBytes.addAndGet(bytes);
     }
 
@@ -116,9 +116,9 @@ final class BatchingSocketFactory extends SocketFactory {
     private void delay(long nanos) {
         lock.lock();
         try {
-            long left = nanos;
-            while (left > 0 && urgentCallers.get() == 0) {
-                left = delayDisabled.awaitNanos(left);
+            long remainingNanos = nanos;
+            while (remainingNanos > 0 && disableCount.get() == 0) {
+                remainingNanos = delayDisabled.awaitNanos(remainingNanos);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -129,7 +129,7 @@ final class BatchingSocketFactory extends SocketFactory {
 
     private final class BatchingInputStream extends FilterInputStream {
 
-        private long bytesSincePause;
+        private long bytesSinceDelay;
 
         BatchingInputStream(InputStream in) {
             super(in);
@@ -138,21 +138,21 @@ final class BatchingSocketFactory extends SocketFactory {
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
             while (pendingBytes.get() > MAX_PENDING_BYTES
-                    && urgentCallers.get() == 0
+                    && disableCount.get() == 0
                     && !Thread.currentThread().isInterrupted()) {
                 delay(BACKLOG_POLL_NANOS);
             }
-            if (urgentCallers.get() == 0 && in.available() < length) {
-                long pause = bytesSincePause < MANY_BYTES ? pauseNanos : Math.min(pauseNanos, SHORT_PAUSE_NANOS);
-                bytesSincePause = 0;
-                delay(pause);
-                if (in.available() < FEW_BYTES) {
-                    delay(QUIET_FACTOR * pause);
+            if (disableCount.get() == 0 && in.available() < length) {
+                long nanos = bytesSinceDelay < HIGH_TRAFFIC_BYTES ? delayNanos : Math.min(delayNanos, SHORT_DELAY_NANOS);
+                bytesSinceDelay = 0;
+                delay(nanos);
+                if (in.available() < LOW_TRAFFIC_BYTES) {
+                    delay(LOW_TRAFFIC_DELAY_FACTOR * nanos);
                 }
             }
-            int read = in.read(bytes, offset, length);
-            bytesSincePause += read;
-            return read;
+            int bytesRead = in.read(bytes, offset, length);
+            bytesSinceDelay += bytesRead;
+            return bytesRead;
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public final class DirectCopy {
 
-    private static final String TO = "aion-to";
+    private static final String TARGET_HEADER = "aion-to";
 
     private DirectCopy() {}
 
@@ -19,16 +19,16 @@ public final class DirectCopy {
      * Returns the properties for the log copy. The exchange is the target's input exchange, as {@link Names#beforeExchange}
      * names it.
      */
-    public static AMQP.BasicProperties of(AMQP.BasicProperties properties, String exchange) {
+    public static AMQP.BasicProperties withTarget(AMQP.BasicProperties properties, String exchange) {
         Map<String, Object> headers =
                 new HashMap<>(properties.getHeaders() == null ? Map.of() : properties.getHeaders());
-        headers.put(TO, exchange);
+        headers.put(TARGET_HEADER, exchange);
         return properties.builder().headers(headers).build();
     }
 
     /** Returns the target microservice, or an empty string if the entry is not such a copy. */
-    public static String receiver(LogEntry entry) {
-        String to = entry.header(TO);
-        return to.startsWith(Names.BEFORE_PREFIX) ? Names.unescape(to.substring(Names.BEFORE_PREFIX.length())) : "";
+    public static String targetOf(LogEntry entry) {
+        String exchange = entry.header(TARGET_HEADER);
+        return exchange.startsWith(Names.BEFORE_PREFIX) ? Names.unescape(exchange.substring(Names.BEFORE_PREFIX.length())) : "";
     }
 }

@@ -19,7 +19,7 @@ import java.util.zip.GZIPOutputStream;
 public final class GzippedBody {
 
     /** The suffix of a compressed message's content type. */
-    public static final String SUFFIX = "+gzip";
+    public static final String CONTENT_TYPE_SUFFIX = "+gzip";
 
     /**
      * The size range for compression, in bytes. A smaller body gains too little, and readers do not decompress a larger
@@ -37,21 +37,21 @@ public final class GzippedBody {
     }
 
     /** Compresses a body for which {@link #isCompressible} is true. */
-    public static byte[] pack(byte[] body) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream(body.length / 3);
-        try (OutputStream out = new FastGzip(packed)) {
+    public static byte[] compress(byte[] body) {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream(body.length / 3);
+        try (OutputStream out = new FastGzip(compressed)) {
             out.write(body);
         } catch (IOException e) {
             throw new UncheckedIOException("in memory nothing fails", e);
         }
-        return packed.toByteArray();
+        return compressed.toByteArray();
     }
 
     /** Decompresses an entry. Returns it unchanged if it is uncompressed, corrupt or too large. */
-    static LogEntry unpack(LogEntry entry) {
+    static LogEntry decompress(LogEntry entry) {
         String type = entry.properties().getContentType();
         if (type == null
-                || !type.endsWith(SUFFIX)
+                || !type.endsWith(CONTENT_TYPE_SUFFIX)
                 || !(Names.isBatchKey(entry.routingKey()) || Names.isReceiptKey(entry.routingKey()))) {
             return entry;
         }

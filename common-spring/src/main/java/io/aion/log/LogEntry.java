@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogEntry {
 
     private final long offset;
-    private final long tag;
+    private final long deliveryTag;
 
     /** Null for a kanban of a batch, which has only its trail. */
     private final AMQP.@Nullable BasicProperties properties;
@@ -36,22 +36,22 @@ public final class LogEntry {
     private final String exchange;
     private final String routingKey;
     /** The body of the whole message, of which this entry uses a range. */
-    private final byte[] bytes;
+    private final byte[] messageBody;
 
-    private final int from;
-    private final int to;
-    private boolean queuedInBatch;
+    private final int bodyStart;
+    private final int bodyEnd;
+    private boolean wasQueuedInBatch;
     private volatile @Nullable Trail trail;
 
     // Parse results that all followers share. The references are weak, because the limit on a follower's backlog counts
     // only the raw bytes, and not these objects.
-    private @Nullable WeakReference<List<Trail>> receipt;
-    private @Nullable WeakReference<List<LogEntry>> batch;
+    private @Nullable WeakReference<List<Trail>> cachedReceipt;
+    private @Nullable WeakReference<List<LogEntry>> cachedBatch;
 
     public LogEntry(
-            long offset, long tag, AMQP.BasicProperties properties, String exchange, String routingKey, byte[] body) {
+            long offset, long deliveryTag, AMQP.BasicProperties properties, String exchange, String routingKey, byte[] body) {
         this.offset = offset;
-        this.tag = tag;
+        this.deliveryTag = deliveryTag;
         this.properties = properties;
         // Batches of machine readings are published to a common exchange, with the routing key <service>.<number>. Give
         // them the exchange and routing key of any other batch from that sender. FinishedKey parses
@@ -60,23 +60,23 @@ public final class LogEntry {
                 exchange.equals(Names.BATCH_EXCHANGE) ? OutputRoutingKey.parse(routingKey).orElse(null) : null;
         this.exchange = sender == null ? exchange : Names.afterExchange(sender.connectionKey());
         this.routingKey = sender == null ? routingKey : Names.batchKey(sender.number());
-        queuedInBatch = sender != null;
-        bytes = body;
-        from = 0;
-        to = body.length;
+        wasQueuedInBatch = sender != null;
+        messageBody = body;
+        bodyStart = 0;
+        bodyEnd = body.length;
     }
 
-    private LogEntry(LogEntry batch, LogBatch.IndexEntry copy) {
-        queuedInBatch = batch.queuedInBatch;
-        offset = batch.offset;
-        tag = batch.tag;
+    private LogEntry(LogEntry parentBatch, LogBatch.IndexEntry located) {
+        wasQueuedInBatch = parentBatch.wasQueuedInBatch;
+        offset = parentBatch.offset;
+        deliveryTag = parentBatch.deliveryTag;
         properties = null;
-        exchange = batch.exchange;
-        routingKey = copy.routingKey();
-        bytes = batch.bytes;
-        from = copy.bodyStart();
-        to = copy.bodyEnd();
-        trail = copy.trail();
+        exchange = parentBatch.exchange;
+        routingKey = located.routingKey();
+        messageBody = parentBatch.messageBody;
+        bodyStart = located.bodyStart();
+        bodyEnd = located.bodyEnd();
+        trail = located.trail();
     }
 
     /** Returns the stream offset, which all kanban of a batch share. */
@@ -88,18 +88,18 @@ public final class LogEntry {
      * Returns whether this entry's batch was also delivered to its receivers as one message. Other batches exist only
      * in the log.
      */
-    public boolean queuedInBatch() {
-        return queuedInBatch;
+    public boolean wasQueuedInBatch() {
+        return wasQueuedInBatch;
     }
 
     LogEntry withBody(byte[] body) {
-        LogEntry changed = new LogEntry(offset, tag, properties(), exchange, routingKey, body);
-        changed.queuedInBatch = queuedInBatch;
+        LogEntry changed = new LogEntry(offset, deliveryTag, properties(), exchange, routingKey, body);
+        changed.wasQueuedInBatch = wasQueuedInBatch;
         return changed;
     }
 
-    public long tag() {
-        return tag;
+    public long deliveryTag() {
+        return deliveryTag;
     }
 
     /** Returns the AMQP properties. For a kanban of a batch, each call builds them, so prefer {@link #trail}. */
@@ -146,19 +146,19 @@ public final class LogEntry {
 
     /** Returns the body. It is copied only for a kanban of a batch. */
     public byte[] body() {
-        return properties == null ? Arrays.copyOfRange(bytes, from, to) : bytes;
+        return properties == null ? Arrays.copyOfRange(messageBody, bodyStart, bodyEnd) : messageBody;
     }
 
     /** Returns the size of the body in bytes. */
     public int size() {
-        return to - from;
+        return bodyEnd - bodyStart;
     }
 
     /**
      * Returns the time of {@link Trail#sent} without building the trail, whose {@link #id} may require hashing the
      * whole body.
      */
-    public long sent() {
+    public long sentMicros() {
         return properties == null ? trail().sent() : TrailHeaders.sentMicros(properties);
     }
 
@@ -167,7 +167,7 @@ public final class LogEntry {
      *
      * @throws InvalidKanbanException if the body is invalid
      */
-    public KanbanCodec.DecodedBody content() {
+    public KanbanCodec.DecodedBody decode() {
         return KanbanCodec.decode(contentType(), body(), KanbanLimits.GRPC);
     }
 
@@ -182,16 +182,16 @@ public final class LogEntry {
      * @throws InvalidKanbanException if the body is not a receipt
      */
     public synchronized List<Trail> receipt() {
-        List<Trail> trails = cached(receipt);
+        List<Trail> trails = dereference(cachedReceipt);
         if (trails == null) {
             trails = List.copyOf(Receipt.read(properties(), body()));
-            receipt = new WeakReference<>(trails);
+            cachedReceipt = new WeakReference<>(trails);
         }
         return trails;
     }
 
-    private static <T> @Nullable T cached(@Nullable WeakReference<T> parsed) {
-        return parsed == null ? null : parsed.get();
+    private static <T> @Nullable T dereference(@Nullable WeakReference<T> reference) {
+        return reference == null ? null : reference.get();
     }
 
     /** Returns the message ID. If the sender set none, derives a stable ID from the offset and the content. */
@@ -207,19 +207,19 @@ public final class LogEntry {
     /**
      * Returns all kanban of a batch, in order. For any other message, or a malformed batch, returns just this entry.
      */
-    public synchronized List<LogEntry> unpacked() {
+    public synchronized List<LogEntry> unpack() {
         if (properties == null || !Names.isBatchKey(routingKey)) {
             return List.of(this);
         }
         try {
-            List<LogEntry> kanban = cached(batch);
-            if (kanban == null) {
-                kanban = LogBatch.index(properties(), bytes).stream()
-                        .map(copy -> new LogEntry(this, copy))
+            List<LogEntry> entries = dereference(cachedBatch);
+            if (entries == null) {
+                entries = LogBatch.index(properties(), messageBody).stream()
+                        .map(located -> new LogEntry(this, located))
                         .toList();
-                batch = new WeakReference<>(kanban);
+                cachedBatch = new WeakReference<>(entries);
             }
-            return kanban;
+            return entries;
         } catch (InvalidKanbanException e) {
             // A malformed batch is passed on whole. kanban-replicator stores its raw body, so that users can inspect
             // it.

@@ -35,7 +35,7 @@ public final class LogFollower implements AutoCloseable {
     private final LogHandler handler;
     private final Backoff backoff;
     private final Clock clock;
-    private final CountDownLatch closing = new CountDownLatch(1);
+    private final CountDownLatch closeSignal = new CountDownLatch(1);
     private final Thread thread;
     private volatile LogState state = new LogState.Stopped();
 
@@ -44,7 +44,7 @@ public final class LogFollower implements AutoCloseable {
         this.reader = reader;
         this.handler = handler;
         this.backoff =
-                new Backoff(reader.settings().firstPause(), reader.settings().longestPause(), 2);
+                new Backoff(reader.settings().initialBackoff(), reader.settings().maxBackoff(), 2);
         this.clock = clock;
         // Use a platform thread: long computations on a virtual thread would keep its carrier from rules and HTTP
         // requests.
@@ -63,7 +63,7 @@ public final class LogFollower implements AutoCloseable {
 
     private void run() {
         try {
-            while (closing.getCount() > 0) {
+            while (closeSignal.getCount() > 0) {
                 String reason;
                 try {
                     follow();
@@ -75,9 +75,9 @@ public final class LogFollower implements AutoCloseable {
                     log.error("{}: unexpected; going on after a pause", reader.name(), e);
                     reason = "unexpected: " + e;
                 }
-                report(reason);
+                recordFailure(reason);
                 handler.onFailure();
-                if (closing.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
+                if (closeSignal.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
                     break;
                 }
             }
@@ -85,13 +85,13 @@ public final class LogFollower implements AutoCloseable {
             log.debug("{}: interrupted at its end", reader.name());
         } finally {
             state = new LogState.Stopped();
-            handler.stopped();
+            handler.onStopped();
             // This also closes a connection that was still being opened when close() stopped waiting.
             reader.close();
         }
     }
 
-    private void report(String reason) {
+    private void recordFailure(String reason) {
         if (!(state instanceof LogState.Waiting waiting && waiting.reason().equals(reason))) {
             log.warn("{} does not read the log: {}; trying again by itself", reader.name(), reason);
             state = new LogState.Waiting(clock.instant(), reason);
@@ -100,42 +100,42 @@ public final class LogFollower implements AutoCloseable {
 
     /** Reads until the follower is closed, and throws if RabbitMQ or the handler fails. */
     private void follow() throws LogUnavailableException, IOException, InterruptedException {
-        while (closing.getCount() > 0) {
-            try (TailListener shared = readAlone()) {
-                if (shared != null) {
-                    readShared(shared);
+        while (closeSignal.getCount() > 0) {
+            try (TailListener listener = readWithOwnConsumer()) {
+                if (listener != null) {
+                    readShared(listener);
                 }
             }
         }
     }
 
     /** Reads with a consumer of its own until it can join a {@link SharedLog}. Returns null if it is closed first. */
-    private @Nullable TailListener readAlone() throws LogUnavailableException, IOException, InterruptedException {
-        Start start = handler.startPoint();
+    private @Nullable TailListener readWithOwnConsumer() throws LogUnavailableException, IOException, InterruptedException {
+        LogStart start = handler.startPoint();
         try (LogSubscription subscription = reader.open(start)) {
             if (subscription.wasRecreated()) {
                 handler.onRecreated();
             }
-            handler.onOpened(subscription.missed());
+            handler.onOpened(subscription.missedCount());
             log.info("{} reads the log, {}", reader.name(), describe(start));
             state = new LogState.Reading(clock.instant());
-            LogEntry last = null;
-            TailListener shared = null;
-            while (shared == null && closing.getCount() > 0) {
+            LogEntry lastEntry = null;
+            TailListener listener = null;
+            while (listener == null && closeSignal.getCount() > 0) {
                 List<LogEntry> entries = subscription.nextMessages(POLL_TIMEOUT);
                 handle(entries);
-                last = entries.isEmpty() ? last : entries.getLast();
-                shared = last == null ? null : reader.joinShared(last);
+                lastEntry = entries.isEmpty() ? lastEntry : entries.getLast();
+                listener = lastEntry == null ? null : reader.joinShared(lastEntry);
             }
-            return shared;
+            return listener;
         }
     }
 
     /** Reads from the shared consumer until the follower is closed or falls behind. */
-    private void readShared(TailListener shared) throws LogUnavailableException, IOException, InterruptedException {
+    private void readShared(TailListener listener) throws LogUnavailableException, IOException, InterruptedException {
         log.debug("{} has caught up, and reads from the shared consumer", reader.name());
-        while (closing.getCount() > 0) {
-            List<LogEntry> entries = shared.next(POLL_TIMEOUT);
+        while (closeSignal.getCount() > 0) {
+            List<LogEntry> entries = listener.next(POLL_TIMEOUT);
             if (entries == null) {
                 return;
             }
@@ -160,25 +160,25 @@ public final class LogFollower implements AutoCloseable {
                 handler.handle(entries);
                 entries = new ArrayList<>();
             }
-            entries.addAll(handler.takesBatchesWhole() ? List.of(message) : message.unpacked());
+            entries.addAll(handler.acceptsPackedBatches() ? List.of(message) : message.unpack());
         }
         handler.handle(entries);
         backoff.reset();
     }
 
-    private static String describe(Start start) {
+    private static String describe(LogStart start) {
         return switch (start) {
-            case Start.Oldest() -> "from its beginning";
-            case Start.Now() -> "from now on";
-            case Start.Since(var moment) -> "since " + moment.truncatedTo(ChronoUnit.SECONDS);
-            case Start.After(Position last, var fallback) -> "behind offset " + last.offset();
+            case LogStart.Oldest() -> "from its beginning";
+            case LogStart.Now() -> "from now on";
+            case LogStart.Since(var time) -> "since " + time.truncatedTo(ChronoUnit.SECONDS);
+            case LogStart.After(LogPosition last, var fallback) -> "behind offset " + last.offset();
         };
     }
 
     /** Lets the handler finish its current entries, and then closes the connection. */
     @Override
     public void close() {
-        closing.countDown();
+        closeSignal.countDown();
         reader.disableDelay();
         if (!Threads.join(thread, CLOSE_TIMEOUT)) {
             thread.interrupt();

@@ -11,18 +11,18 @@ public interface LogHandler {
      *
      * @throws IOException if a dependency is unavailable. The call is retried with backoff
      */
-    Start startPoint() throws IOException;
+    LogStart startPoint() throws IOException;
 
     /**
      * Called when the log has been opened.
      *
-     * @param missed the number of entries that RabbitMQ dropped after the stored position; nonzero only for
-     *     {@link Start.After}
+     * @param missedCount the number of entries that RabbitMQ dropped after the stored position; nonzero only for
+     *     {@link LogStart.After}
      */
-    default void onOpened(long missed) {}
+    default void onOpened(long missedCount) {}
 
     /**
-     * Called if the stream was deleted and recreated after the position of {@link Start.After} was stored. Entries may
+     * Called if the stream was deleted and recreated after the position of {@link LogStart.After} was stored. Entries may
      * have been lost.
      */
     default void onRecreated() {}
@@ -42,7 +42,7 @@ public interface LogHandler {
     void handle(List<LogEntry> entries) throws IOException;
 
     /** Returns whether to receive a {@link io.aion.messaging.message.LogBatch} as one entry instead of unpacked. */
-    default boolean takesBatchesWhole() {
+    default boolean acceptsPackedBatches() {
         return false;
     }
 
@@ -50,5 +50,5 @@ public interface LogHandler {
     default void onFailure() {}
 
     /** Called last, when the follower has been closed or has died. */
-    default void stopped() {}
+    default void onStopped() {}
 }

@@ -28,15 +28,15 @@ public final class LogReader implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(LogReader.class);
 
-    private static final int CLOSE_MILLIS = 2_000;
+    private static final int CLOSE_TIMEOUT_MILLIS = 2_000;
 
     private final BrokerAddress address;
     private final String name;
     private final LogReaderSettings settings;
-    private final BatchingSocketFactory sockets;
-    private final ConnectionFactory factory;
-    private final @Nullable LogTail shared;
-    private volatile @Nullable Connection current;
+    private final BatchingSocketFactory socketFactory;
+    private final ConnectionFactory connectionFactory;
+    private final @Nullable LogTail sharedTail;
+    private volatile @Nullable Connection currentConnection;
 
     /**
      * Creates a reader without connecting.
@@ -47,18 +47,18 @@ public final class LogReader implements AutoCloseable {
         this(address, name, settings, null);
     }
 
-    LogReader(BrokerAddress address, String name, LogReaderSettings settings, @Nullable LogTail shared) {
-        this.shared = shared;
+    LogReader(BrokerAddress address, String name, LogReaderSettings settings, @Nullable LogTail sharedTail) {
+        this.sharedTail = sharedTail;
         this.address = address;
         this.name = name;
         this.settings = settings;
-        this.sockets = new BatchingSocketFactory(settings.gather());
+        this.socketFactory = new BatchingSocketFactory(settings.readDelay());
         // Automatic recovery stays off, because a recovered consumer would not resume at the stored position.
-        this.factory = address.factory();
+        this.connectionFactory = address.factory();
         // The consumer only puts deliveries into a queue, so it can run on the connection's own thread.
-        factory.setSharedExecutor(new DirectExecutor());
-        if (!factory.isSSL()) {
-            factory.setSocketFactory(sockets);
+        connectionFactory.setSharedExecutor(new DirectExecutor());
+        if (!connectionFactory.isSSL()) {
+            connectionFactory.setSocketFactory(socketFactory);
         }
     }
 
@@ -73,17 +73,17 @@ public final class LogReader implements AutoCloseable {
 
     /** Returns the open connection, which other classes may use for occasional requests. */
     public Optional<Connection> connection() {
-        return Optional.ofNullable(current).filter(Connection::isOpen);
+        return Optional.ofNullable(currentConnection).filter(Connection::isOpen);
     }
 
     /** Disables the connection's read delay until {@link #enableDelay}, for a caller that waits for a response. */
     public void disableDelay() {
-        sockets.disableDelay();
+        socketFactory.disableDelay();
     }
 
     /** Ends the effect of one {@link #disableDelay}. */
     public void enableDelay() {
-        sockets.enableDelay();
+        socketFactory.enableDelay();
     }
 
     /**
@@ -91,12 +91,12 @@ public final class LogReader implements AutoCloseable {
      *
      * @throws LogUnavailableException if RabbitMQ does not respond or the stream does not exist
      */
-    public LogSubscription open(Start start) throws LogUnavailableException, InterruptedException {
+    public LogSubscription open(LogStart start) throws LogUnavailableException, InterruptedException {
         disableDelay();
         try {
-            return start instanceof Start.After(Position last, Start fallback)
+            return start instanceof LogStart.After(LogPosition last, LogStart fallback)
                     ? resume(last, fallback)
-                    : subscribe(connect(), offset(start));
+                    : subscribe(connect(), toStreamOffset(start));
         } finally {
             enableDelay();
         }
@@ -106,39 +106,39 @@ public final class LogReader implements AutoCloseable {
      * Joins the {@link SharedLog} after this entry. Returns null if there is no shared log, or the entry is not recent.
      */
     @Nullable
-    TailListener joinShared(LogEntry last) {
-        return shared == null ? null : shared.join(Position.of(last), settings);
+    TailListener joinShared(LogEntry lastEntry) {
+        return sharedTail == null ? null : sharedTail.join(LogPosition.of(lastEntry), settings);
     }
 
     /**
      * Subscribes at the last processed entry. The first entry received shows whether the stream is intact, trimmed or
      * recreated.
      */
-    private LogSubscription resume(Position last, Start fallback) throws LogUnavailableException, InterruptedException {
+    private LogSubscription resume(LogPosition last, LogStart fallback) throws LogUnavailableException, InterruptedException {
         LogSubscription subscription = subscribe(connect(), last.offset());
         try {
-            LogEntry first = subscription.peek(settings.firstAnswer());
+            LogEntry first = subscription.peek(settings.firstEntryTimeout());
             // If nothing arrives, the stored offset lies beyond the stream's end, so this must be a new stream.
-            switch (first == null ? new Resume.Recreated() : Resume.classify(last, first)) {
-                case Resume.Continuous() -> {
-                    subscription.skip();
+            switch (first == null ? new ResumeResult.Recreated() : ResumeResult.classify(last, first)) {
+                case ResumeResult.Continuous() -> {
+                    subscription.skipPeeked();
                     return subscription;
                 }
-                case Resume.Trimmed(long missing) -> {
-                    subscription.missed(missing);
-                    if (missing > 0) {
+                case ResumeResult.Trimmed(long missedCount) -> {
+                    subscription.missedCount(missedCount);
+                    if (missedCount > 0) {
                         log.warn(
                                 "the stream {} begins with offset {} by now: RabbitMQ has dropped {} entries after {}"
                                         + " before {} could read them; a larger stream or a faster reader keeps more",
                                 settings.stream(),
-                                last.offset() + missing + 1,
-                                missing,
+                                last.offset() + missedCount + 1,
+                                missedCount,
                                 last.offset(),
                                 name);
                     }
                     return subscription;
                 }
-                case Resume.Recreated() -> {
+                case ResumeResult.Recreated() -> {
                     subscription.close();
                     log.warn(
                             "the stream {} was made anew since {} has read offset {}: beginning anew as well",
@@ -165,8 +165,8 @@ public final class LogReader implements AutoCloseable {
             return OptionalLong.empty();
         }
         disableDelay();
-        try (LogSubscription last = subscribe(connection.get(), "last")) {
-            LogEntry first = last.peek(settings.firstAnswer());
+        try (LogSubscription lastChunk = subscribe(connection.get(), "last")) {
+            LogEntry first = lastChunk.peek(settings.firstEntryTimeout());
             return first == null ? OptionalLong.empty() : OptionalLong.of(first.offset());
         } finally {
             enableDelay();
@@ -174,12 +174,12 @@ public final class LogReader implements AutoCloseable {
     }
 
     /** Converts the start to a value for {@code x-stream-offset}. */
-    private static Object offset(Start start) {
+    private static Object toStreamOffset(LogStart start) {
         return switch (start) {
-            case Start.Oldest() -> "first";
-            case Start.Now() -> "next";
-            case Start.Since(Instant moment) -> Date.from(moment);
-            case Start.After(Position last, var fallback) -> last.offset();
+            case LogStart.Oldest() -> "first";
+            case LogStart.Now() -> "next";
+            case LogStart.Since(Instant time) -> Date.from(time);
+            case LogStart.After(LogPosition last, var fallback) -> last.offset();
         };
     }
 
@@ -190,13 +190,13 @@ public final class LogReader implements AutoCloseable {
                 throw new IOException("RabbitMQ allows no more channels on this connection");
             }
             channel.basicQos(settings.prefetch());
-            return new LogSubscription(channel, settings, sockets, offset);
+            return new LogSubscription(channel, settings, socketFactory, offset);
         } catch (IOException | RuntimeException | Error e) {
             if (BrokerConnection.isNotFound(e)) {
                 throw new LogUnavailableException(
                         "the stream " + settings.stream() + " does not exist yet; service-broker makes it", null);
             }
-            connection.abort(CLOSE_MILLIS);
+            connection.abort(CLOSE_TIMEOUT_MILLIS);
             throw new LogUnavailableException(
                     "the stream " + settings.stream() + " at " + address + " can't be read: "
                             + BrokerConnection.describe(e),
@@ -205,14 +205,14 @@ public final class LogReader implements AutoCloseable {
     }
 
     private Connection connect() throws LogUnavailableException {
-        Connection open = current;
-        if (open != null && open.isOpen()) {
-            return open;
+        Connection connection = currentConnection;
+        if (connection != null && connection.isOpen()) {
+            return connection;
         }
         try {
-            open = factory.newConnection(name);
-            current = open;
-            return open;
+            connection = connectionFactory.newConnection(name);
+            currentConnection = connection;
+            return connection;
         } catch (IOException | TimeoutException e) {
             throw new LogUnavailableException(
                     "RabbitMQ at " + address + " does not answer: " + BrokerConnection.describe(e), e);
@@ -223,9 +223,9 @@ public final class LogReader implements AutoCloseable {
     @Override
     public void close() {
         disableDelay();
-        Connection open = current;
-        if (open != null) {
-            open.abort(CLOSE_MILLIS);
+        Connection connection = currentConnection;
+        if (connection != null) {
+            connection.abort(CLOSE_TIMEOUT_MILLIS);
         }
     }
 }

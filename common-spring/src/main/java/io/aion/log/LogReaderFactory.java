@@ -14,10 +14,10 @@ public interface LogReaderFactory {
      *
      * @param name the name in log messages and in RabbitMQ's connection list
      */
-    LogReader reader(String name, LogReaderSettings settings);
+    LogReader createReader(String name, LogReaderSettings settings);
 
     /** Returns a factory whose readers each have their own consumer. */
-    static LogReaderFactory separate(BrokerAddress address) {
+    static LogReaderFactory unshared(BrokerAddress address) {
         return (name, settings) -> new LogReader(address, name, settings);
     }
 }

@@ -8,24 +8,24 @@ import org.springframework.util.Assert;
  *
  * @param stream the stream's name
  * @param prefetch the consumer's prefetch count. Without TLS, reading also pauses while 1 MiB is unprocessed
- * @param gather how long socket reads are delayed, so that messages arrive in batches
+ * @param readDelay how long socket reads are delayed, so that messages arrive in batches
  * @param batchKanban the maximum number of entries that a handler gets in one call (a batch)
  * @param batchBytes the total body size at which a batch is full
  * @param linger how long a batch waits for more entries after its first
- * @param firstAnswer how long to wait for the entry at a stored position before the stream counts as recreated
- * @param firstPause the first retry delay of a {@link LogFollower}, which then doubles
- * @param longestPause the maximum retry delay
+ * @param firstEntryTimeout how long to wait for the entry at a stored position before the stream counts as recreated
+ * @param initialBackoff the first retry delay of a {@link LogFollower}, which then doubles
+ * @param maxBackoff the maximum retry delay
  */
 public record LogReaderSettings(
         String stream,
         int prefetch,
-        Duration gather,
+        Duration readDelay,
         int batchKanban,
         long batchBytes,
         Duration linger,
-        Duration firstAnswer,
-        Duration firstPause,
-        Duration longestPause) {
+        Duration firstEntryTimeout,
+        Duration initialBackoff,
+        Duration maxBackoff) {
 
     /**
      * The maximum size of a stream segment. After a crash, RabbitMQ scans the last segment before it confirms any

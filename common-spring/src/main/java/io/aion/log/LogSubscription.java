@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogSubscription implements AutoCloseable {
 
-    private static final String OFFSET = "x-stream-offset";
+    private static final String OFFSET_HEADER = "x-stream-offset";
 
     /** A delivered message, or the end of the subscription. */
     private sealed interface StreamEvent {
@@ -34,25 +34,25 @@ public final class LogSubscription implements AutoCloseable {
 
     private final Channel channel;
     private final LogReaderSettings settings;
-    private final BatchingSocketFactory sockets;
-    private final LinkedBlockingQueue<StreamEvent> arrived = new LinkedBlockingQueue<>();
+    private final BatchingSocketFactory socketFactory;
+    private final LinkedBlockingQueue<StreamEvent> events = new LinkedBlockingQueue<>();
     /** Holds the bodies of the queued messages: on the heap up to a limit, and beyond that in temporary files. */
     private final Spool spool = new Spool();
 
-    private @Nullable LogEntry peeked;
-    private int unacknowledged;
-    private long missed;
+    private @Nullable LogEntry peekedEntry;
+    private int unacknowledgedCount;
+    private long missedCount;
     private boolean recreated;
     private long pendingBytes;
     private boolean closed;
 
-    LogSubscription(Channel channel, LogReaderSettings settings, BatchingSocketFactory sockets, Object offset)
+    LogSubscription(Channel channel, LogReaderSettings settings, BatchingSocketFactory socketFactory, Object offset)
             throws IOException {
         this.channel = channel;
         this.settings = settings;
-        this.sockets = sockets;
+        this.socketFactory = socketFactory;
         // Automatic acknowledgement is off, because a stream requires manual acknowledgements.
-        channel.basicConsume(settings.stream(), false, Map.of(OFFSET, offset), new DefaultConsumer(channel) {
+        channel.basicConsume(settings.stream(), false, Map.of(OFFSET_HEADER, offset), new DefaultConsumer(channel) {
             @Override
             public void handleDelivery(
                     String consumerTag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
@@ -61,12 +61,12 @@ public final class LogSubscription implements AutoCloseable {
 
             @Override
             public void handleCancel(String consumerTag) {
-                arrived.add(new StreamEvent.End("the stream " + settings.stream() + " was deleted"));
+                events.add(new StreamEvent.End("the stream " + settings.stream() + " was deleted"));
             }
 
             @Override
             public void handleShutdownSignal(String consumerTag, ShutdownSignalException signal) {
-                arrived.add(
+                events.add(
                         new StreamEvent.End("RabbitMQ closed the connection: " + BrokerConnection.describe(signal)));
             }
         });
@@ -78,23 +78,23 @@ public final class LogSubscription implements AutoCloseable {
      *
      * @throws LogUnavailableException if the connection is lost or the stream was deleted
      */
-    public List<LogEntry> next(Duration wait) throws LogUnavailableException, InterruptedException {
-        return nextMessages(wait).stream()
-                .flatMap(message -> message.unpacked().stream())
+    public List<LogEntry> next(Duration timeout) throws LogUnavailableException, InterruptedException {
+        return nextMessages(timeout).stream()
+                .flatMap(message -> message.unpack().stream())
                 .toList();
     }
 
     /** Returns the next entries without unpacking any {@link io.aion.messaging.message.LogBatch}. */
-    List<LogEntry> nextMessages(Duration wait) throws LogUnavailableException, InterruptedException {
+    List<LogEntry> nextMessages(Duration timeout) throws LogUnavailableException, InterruptedException {
         List<LogEntry> batch = new ArrayList<>();
-        LogEntry entry = take(wait);
+        LogEntry entry = take(timeout);
         long deadline = System.nanoTime() + settings.linger().toNanos();
-        long bytes = 0;
+        long batchBytes = 0;
         while (entry != null) {
             batch.add(entry);
-            bytes += entry.body().length;
+            batchBytes += entry.body().length;
             acknowledge(entry);
-            if (batch.size() >= settings.batchKanban() || bytes >= settings.batchBytes()) {
+            if (batch.size() >= settings.batchKanban() || batchBytes >= settings.batchBytes()) {
                 break;
             }
             entry = take(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
@@ -104,16 +104,16 @@ public final class LogSubscription implements AutoCloseable {
 
     private synchronized void enqueue(Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
         if (!closed) {
-            addPending(body.length);
-            arrived.add(new StreamEvent.Message(envelope, properties, spool.store(body)));
+            addPendingBytes(body.length);
+            events.add(new StreamEvent.Message(envelope, properties, spool.store(body)));
         }
     }
 
     /** Counts the bytes that are queued here, so that the socket can stop reading when there are too many. */
-    private synchronized void addPending(long bytes) {
+    private synchronized void addPendingBytes(long bytes) {
         if (!closed) {
             pendingBytes += bytes;
-            sockets.addPending(bytes);
+            socketFactory.addPendingBytes(bytes);
         }
     }
 
@@ -123,12 +123,12 @@ public final class LogSubscription implements AutoCloseable {
     }
 
     /** Returns the number of offsets that RabbitMQ dropped after the stored position. */
-    public long missed() {
-        return missed;
+    public long missedCount() {
+        return missedCount;
     }
 
-    void missed(long offsets) {
-        missed = offsets;
+    void missedCount(long offsets) {
+        missedCount = offsets;
     }
 
     /** Returns whether the stream was recreated since the position was stored. */
@@ -142,34 +142,34 @@ public final class LogSubscription implements AutoCloseable {
 
     /** Returns the next entry without consuming it, or null on timeout. */
     @Nullable
-    LogEntry peek(Duration wait) throws LogUnavailableException, InterruptedException {
-        peeked = take(wait);
-        return peeked;
+    LogEntry peek(Duration timeout) throws LogUnavailableException, InterruptedException {
+        peekedEntry = take(timeout);
+        return peekedEntry;
     }
 
     /** Discards the entry that {@link #peek} returned. */
-    void skip() throws LogUnavailableException {
-        if (peeked != null) {
-            acknowledge(peeked);
-            peeked = null;
+    void skipPeeked() throws LogUnavailableException {
+        if (peekedEntry != null) {
+            acknowledge(peekedEntry);
+            peekedEntry = null;
         }
     }
 
-    private @Nullable LogEntry take(Duration wait) throws LogUnavailableException, InterruptedException {
-        if (peeked != null) {
-            LogEntry entry = peeked;
-            peeked = null;
+    private @Nullable LogEntry take(Duration timeout) throws LogUnavailableException, InterruptedException {
+        if (peekedEntry != null) {
+            LogEntry entry = peekedEntry;
+            peekedEntry = null;
             return entry;
         }
-        return switch (arrived.poll(wait.toNanos(), TimeUnit.NANOSECONDS)) {
+        return switch (events.poll(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
             case null -> null;
             case StreamEvent.Message(Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody spooled) -> {
                 byte[] body = spooled.readAndRelease();
-                addPending(-body.length);
+                addPendingBytes(-body.length);
                 Object offset = properties.getHeaders() == null
                         ? null
-                        : properties.getHeaders().get(OFFSET);
-                yield GzippedBody.unpack(new LogEntry(
+                        : properties.getHeaders().get(OFFSET_HEADER);
+                yield GzippedBody.decompress(new LogEntry(
                         offset instanceof Number number ? number.longValue() : 0,
                         envelope.getDeliveryTag(),
                         properties,
@@ -184,12 +184,12 @@ public final class LogSubscription implements AutoCloseable {
     private void acknowledge(LogEntry entry) throws LogUnavailableException {
         // Acknowledge all entries so far after each quarter of the prefetch. That keeps messages flowing with few
         // acknowledgements.
-        if (++unacknowledged * 4 < settings.prefetch()) {
+        if (++unacknowledgedCount * 4 < settings.prefetch()) {
             return;
         }
-        unacknowledged = 0;
+        unacknowledgedCount = 0;
         try {
-            channel.basicAck(entry.tag(), true);
+            channel.basicAck(entry.deliveryTag(), true);
         } catch (IOException | RuntimeException e) {
             throw new LogUnavailableException("RabbitMQ closed the connection", e);
         }
@@ -199,16 +199,16 @@ public final class LogSubscription implements AutoCloseable {
     @Override
     public void close() {
         synchronized (this) {
-            addPending(-pendingBytes);
+            addPendingBytes(-pendingBytes);
             closed = true;
         }
         // The socket normally delays each read to collect messages. Disable that delay, because a slow response to the
         // close would abort the connection.
-        sockets.disableDelay();
+        socketFactory.disableDelay();
         try {
             BrokerConnection.closeChannel(channel);
         } finally {
-            sockets.enableDelay();
+            socketFactory.enableDelay();
         }
     }
 }

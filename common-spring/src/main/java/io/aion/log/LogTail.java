@@ -22,37 +22,37 @@ final class LogTail implements LogHandler {
      * How many entries a follower may be behind when it joins. The follower's own consumer lags by up to 400 ms, so
      * joining works at rates of up to 5,000 entries a second.
      */
-    static final int RECENT_ENTRIES = 2_048;
+    static final int MAX_RECENT_ENTRIES = 2_048;
 
-    private static final long RECENT_BYTES = 2 << 20;
+    private static final long MAX_RECENT_BYTES = 2 << 20;
 
     /**
      * The backlog above which a listener is detached. At 5,000 entries a second, this lets a follower spend one second
      * on a batch.
      */
-    static final int BACKLOG_ENTRIES = 5_000;
+    static final int MAX_BACKLOG_ENTRIES = 5_000;
     /**
      * The size limit of a backlog. All backlogs refer to the same entry objects, so this also bounds their total
      * memory.
      */
-    static final long BACKLOG_BYTES = 4 << 20;
+    static final long MAX_BACKLOG_BYTES = 4 << 20;
 
     private final EntryQueue recent = new EntryQueue();
     private final List<TailListener> listeners = new ArrayList<>();
 
     /** The number of entries since a follower last tried to join. */
-    private long sinceJoin;
+    private long entriesSinceJoin;
 
     private long bytesSinceJoin;
 
     @Override
-    public boolean takesBatchesWhole() {
+    public boolean acceptsPackedBatches() {
         return true;
     }
 
     @Override
-    public Start startPoint() {
-        return new Start.Now();
+    public LogStart startPoint() {
+        return new LogStart.Now();
     }
 
     @Override
@@ -62,11 +62,11 @@ final class LogTail implements LogHandler {
             recent.add(entry);
             bytesSinceJoin += entry.body().length;
         }
-        sinceJoin += entries.size();
+        entriesSinceJoin += entries.size();
         // Keeping entries burdens the garbage collector. So keep only the newest if no follower has tried to join for a
         // while.
-        int kept = sinceJoin > BACKLOG_ENTRIES || bytesSinceJoin > BACKLOG_BYTES ? 1 : RECENT_ENTRIES;
-        while (recent.entries.size() > 1 && recent.exceeds(kept, RECENT_BYTES)) {
+        int maxKept = entriesSinceJoin > MAX_BACKLOG_ENTRIES || bytesSinceJoin > MAX_BACKLOG_BYTES ? 1 : MAX_RECENT_ENTRIES;
+        while (recent.entries.size() > 1 && recent.exceeds(maxKept, MAX_RECENT_BYTES)) {
             recent.remove();
         }
     }
@@ -80,22 +80,22 @@ final class LogTail implements LogHandler {
     }
 
     @Override
-    public void stopped() {
+    public void onStopped() {
         onFailure();
     }
 
     /** Returns a listener for the entries after the position, or null if it is not among the recent entries. */
-    synchronized @Nullable TailListener join(Position last, LogReaderSettings settings) {
-        sinceJoin = 0;
+    synchronized @Nullable TailListener join(LogPosition last, LogReaderSettings settings) {
+        entriesSinceJoin = 0;
         bytesSinceJoin = 0;
-        List<LogEntry> from = recent.entries.stream()
+        List<LogEntry> entriesFromLast = recent.entries.stream()
                 .dropWhile(entry -> entry.offset() != last.offset())
                 .toList();
-        if (from.isEmpty() || !Position.of(from.getFirst()).equals(last)) {
+        if (entriesFromLast.isEmpty() || !LogPosition.of(entriesFromLast.getFirst()).equals(last)) {
             return null;
         }
         TailListener listener = new TailListener(settings);
-        listener.offer(from.subList(1, from.size()));
+        listener.offer(entriesFromLast.subList(1, entriesFromLast.size()));
         listeners.add(listener);
         return listener;
     }
@@ -118,14 +118,14 @@ final class LogTail implements LogHandler {
          * @return null if the listener has fallen behind, so that the caller must read the stream itself
          * @throws LogUnavailableException if the shared consumer has ended
          */
-        synchronized @Nullable List<LogEntry> next(Duration wait) throws LogUnavailableException, InterruptedException {
-            Monitors.await(this, wait, () -> detached || !backlog.entries.isEmpty());
+        synchronized @Nullable List<LogEntry> next(Duration timeout) throws LogUnavailableException, InterruptedException {
+            Monitors.await(this, timeout, () -> detached || !backlog.entries.isEmpty());
             if (!backlog.entries.isEmpty()) {
                 // Wait for more entries as long as the follower's own consumer would. That is the longer of its linger
                 // time and its socket read delay.
-                boolean lingersLonger = settings.linger().compareTo(settings.gather()) > 0;
+                boolean isLingerLonger = settings.linger().compareTo(settings.readDelay()) > 0;
                 Monitors.await(
-                        this, lingersLonger ? settings.linger() : settings.gather(), () -> detached || hasFullBatch());
+                        this, isLingerLonger ? settings.linger() : settings.readDelay(), () -> detached || hasFullBatch());
             }
             if (failed) {
                 throw new LogUnavailableException("the shared consumer of the log was interrupted", null);
@@ -157,7 +157,7 @@ final class LogTail implements LogHandler {
             }
             boolean wasEmpty = backlog.entries.isEmpty();
             entries.forEach(backlog::add);
-            if (backlog.exceeds(BACKLOG_ENTRIES, BACKLOG_BYTES)) {
+            if (backlog.exceeds(MAX_BACKLOG_ENTRIES, MAX_BACKLOG_BYTES)) {
                 close();
             } else if (wasEmpty || hasFullBatch()) {
                 notifyAll();

@@ -46,7 +46,7 @@ public final class SharedLog implements LogReaderFactory, AutoCloseable {
     }
 
     @Override
-    public LogReader reader(String name, LogReaderSettings settings) {
+    public LogReader createReader(String name, LogReaderSettings settings) {
         return new LogReader(address, name, settings, tail);
     }
 

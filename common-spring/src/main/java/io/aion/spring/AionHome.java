@@ -39,7 +39,7 @@ public record AionHome(Path root) {
     }
 
     /** Returns the file with the API token, which only its owner can read. */
-    public Path token() {
+    public Path tokenFile() {
         return root.resolve("token");
     }
 }

@@ -273,14 +273,14 @@ public enum AionMeter {
         }
     }
 
-    private final String id;
+    private final String meterName;
     private final Kind kind;
     private final String unit;
     private final String description;
     private final List<Tag> tags;
 
-    AionMeter(String id, Kind kind, String unit, String description, Tag... tags) {
-        this.id = id;
+    AionMeter(String meterName, Kind kind, String unit, String description, Tag... tags) {
+        this.meterName = meterName;
         this.kind = kind;
         this.unit = unit;
         this.description = description;
@@ -288,8 +288,8 @@ public enum AionMeter {
     }
 
     /** Returns the Micrometer name. */
-    public String id() {
-        return id;
+    public String meterName() {
+        return meterName;
     }
 
     /** Returns the metric's type. */
@@ -313,62 +313,62 @@ public enum AionMeter {
     }
 
     /** Registers a counter that the caller increments. */
-    public Counter counter(MeterRegistry registry, String... values) {
-        return Counter.builder(checkedId(Kind.COUNTER))
+    public Counter counter(MeterRegistry registry, String... tagValues) {
+        return Counter.builder(requireKind(Kind.COUNTER))
                 .description(description)
-                .tags(tags(values))
+                .tags(tags(tagValues))
                 .register(registry);
     }
 
     /** Registers a counter that reads its value from an object. The value must never decrease. */
-    public <T> FunctionCounter counter(MeterRegistry registry, T source, ToDoubleFunction<T> value, String... values) {
-        return FunctionCounter.builder(checkedId(Kind.COUNTER), source, value)
+    public <T> FunctionCounter counter(MeterRegistry registry, T source, ToDoubleFunction<T> value, String... tagValues) {
+        return FunctionCounter.builder(requireKind(Kind.COUNTER), source, value)
                 .description(description)
-                .tags(tags(values))
+                .tags(tags(tagValues))
                 .register(registry);
     }
 
     /** Registers a gauge, which may report NaN. The registry keeps a strong reference to the supplier. */
-    public Gauge gauge(MeterRegistry registry, Supplier<Number> value, String... values) {
-        return Gauge.builder(checkedId(Kind.GAUGE), value)
+    public Gauge gauge(MeterRegistry registry, Supplier<Number> value, String... tagValues) {
+        return Gauge.builder(requireKind(Kind.GAUGE), value)
                 .description(description)
                 .baseUnit(unit.isEmpty() ? null : unit)
-                .tags(tags(values))
+                .tags(tags(tagValues))
                 .register(registry);
     }
 
     /** Registers a timer with count, sum and maximum. */
-    public Timer timer(MeterRegistry registry, String... values) {
-        return Timer.builder(checkedId(Kind.TIMER))
+    public Timer timer(MeterRegistry registry, String... tagValues) {
+        return Timer.builder(requireKind(Kind.TIMER))
                 .description(description)
-                .tags(tags(values))
+                .tags(tags(tagValues))
                 .register(registry);
     }
 
     /** Registers a distribution summary with count, sum and maximum. */
-    public DistributionSummary summary(MeterRegistry registry, String... values) {
-        return DistributionSummary.builder(checkedId(Kind.SUMMARY))
+    public DistributionSummary summary(MeterRegistry registry, String... tagValues) {
+        return DistributionSummary.builder(requireKind(Kind.SUMMARY))
                 .description(description)
-                .tags(tags(values))
+                .tags(tags(tagValues))
                 .register(registry);
     }
 
     /** Returns the metric's name, after checking that the metric is of the expected kind. */
-    private String checkedId(Kind expected) {
+    private String requireKind(Kind expected) {
         if (expected != kind) {
-            throw new IllegalArgumentException(id + " is a " + kind + ", not a " + expected);
+            throw new IllegalArgumentException(meterName + " is a " + kind + ", not a " + expected);
         }
-        return id;
+        return meterName;
     }
 
-    private Tags tags(String... values) {
-        if (values.length != tags.size()) {
-            throw new IllegalArgumentException(id + " has the tags " + tags + ", not " + values.length + " values");
+    private Tags tags(String... tagValues) {
+        if (tagValues.length != tags.size()) {
+            throw new IllegalArgumentException(meterName + " has the tags " + tags + ", not " + tagValues.length + " values");
         }
-        Tags all = Tags.empty();
-        for (int i = 0; i < values.length; i++) {
-            all = all.and(tags.get(i).key(), values[i]);
+        Tags result = Tags.empty();
+        for (int i = 0; i < tagValues.length; i++) {
+            result = result.and(tags.get(i).key(), tagValues[i]);
         }
-        return all;
+        return result;
     }
 }

@@ -46,35 +46,35 @@ public record AionProperties(
             @DefaultValue("amqp://guest:guest@localhost:5672/aion")
             String url,
 
-            @DefaultValue(MANAGEMENT) @Name("management-url")
+            @DefaultValue(DEFAULT_MANAGEMENT_URL) @Name("management-url")
             String management) {
 
-        private static final String MANAGEMENT = "http://guest:guest@localhost:15672";
+        private static final String DEFAULT_MANAGEMENT_URL = "http://guest:guest@localhost:15672";
 
         public RabbitMq {
             // Compose turns an unset variable into an empty one.
-            management = management.isBlank() ? MANAGEMENT : management;
+            management = management.isBlank() ? DEFAULT_MANAGEMENT_URL : management;
             // Parse the address now, so that an invalid one fails startup.
-            uri(management);
+            parseUri(management);
         }
 
         /**
          * Returns the management address. The property is a string, because Spring would double-encode each % in a URI.
          */
         public URI managementUrl() {
-            return uri(management);
+            return parseUri(management);
         }
 
-        private static URI uri(String text) {
+        private static URI parseUri(String text) {
             try {
                 return URI.create(text);
             } catch (IllegalArgumentException e) {
-                return encoded(text);
+                return encodeAndParse(text);
             }
         }
 
         /** Encodes the characters that are illegal in a URI, such as a ^ in the password. */
-        private static URI encoded(String text) {
+        private static URI encodeAndParse(String text) {
             URIEditor editor = new URIEditor();
             try {
                 editor.setAsText(text);
@@ -109,7 +109,7 @@ public record AionProperties(
         }
 
         /** Returns the settings of the microservices' cache: database 0, without a user. */
-        public CacheSettings cache() {
+        public CacheSettings cacheSettings() {
             URI redis = URI.create(url);
             return new CacheSettings(
                     redis.getHost() == null ? "" : redis.getHost(),

@@ -30,27 +30,27 @@ public record AionService(
         String memory,
         String configuration) {
 
-    private static final String FILE = "services.txt";
-    private static final Pattern PORT = Pattern.compile("([a-z]+):(\\d{1,5})");
+    private static final String FILE_NAME = "services.txt";
+    private static final Pattern NAMED_PORT = Pattern.compile("([a-z]+):(\\d{1,5})");
     /**
      * Matches the columns of a line. The column of other ports is {@code -}, or a comma-separated list of
      * {@code name:port}.
      */
     private static final Pattern LINE = Pattern.compile(
             "(?<name>[a-z]+(?:-[a-z]+)+)\\s+(?<image>[a-z-]+)\\s+(?<http>\\d{1,5})\\s+(?<actuator>\\d{1,5})"
-                    + "\\s+(?<further>-|" + PORT + "(?:," + PORT
+                    + "\\s+(?<further>-|" + NAMED_PORT + "(?:," + NAMED_PORT
                     + ")*)\\s+(?<memory>\\d+Mi)\\s+(?<configuration>[\\w.]+)");
 
     /** Returns all services, in file order. */
     public static List<AionService> all() {
-        try (InputStream in = AionService.class.getResourceAsStream(FILE)) {
+        try (InputStream in = AionService.class.getResourceAsStream(FILE_NAME)) {
             if (in == null) {
-                throw new IllegalStateException("the build has left config/" + FILE + " out of common-spring");
+                throw new IllegalStateException("the build has left config/" + FILE_NAME + " out of common-spring");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(AionService::read)
+                    .map(AionService::parseLine)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -62,28 +62,28 @@ public record AionService(
         return all().stream()
                 .filter(service -> service.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("config/" + FILE + " has no service " + name));
+                .orElseThrow(() -> new IllegalArgumentException("config/" + FILE_NAME + " has no service " + name));
     }
 
-    static AionService read(String line) {
+    static AionService parseLine(String line) {
         Matcher columns = LINE.matcher(line.strip());
         if (!columns.matches()) {
-            throw new IllegalArgumentException("config/" + FILE + ": a line is 'service image http actuator further"
+            throw new IllegalArgumentException("config/" + FILE_NAME + ": a line is 'service image http actuator further"
                     + " memory configuration', as its beginning explains,"
                     + " and not: "
                     + line);
         }
-        Map<String, Integer> further = new TreeMap<>();
-        Matcher port = PORT.matcher(columns.group("further"));
+        Map<String, Integer> otherPorts = new TreeMap<>();
+        Matcher port = NAMED_PORT.matcher(columns.group("further"));
         while (port.find()) {
-            further.put(port.group(1), Integer.parseInt(port.group(2)));
+            otherPorts.put(port.group(1), Integer.parseInt(port.group(2)));
         }
         return new AionService(
                 columns.group("name"),
                 columns.group("image"),
                 Integer.parseInt(columns.group("http")),
                 Integer.parseInt(columns.group("actuator")),
-                further,
+                otherPorts,
                 columns.group("memory"),
                 columns.group("configuration"));
     }

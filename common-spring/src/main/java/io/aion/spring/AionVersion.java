@@ -12,15 +12,15 @@ public final class AionVersion {
 
     /** Returns the version from the jar's Maven metadata, or {@code not packaged} when running from class files. */
     public static String current() {
-        Properties build = new Properties();
+        Properties pomProperties = new Properties();
         try (InputStream in =
                 AionVersion.class.getResourceAsStream("/META-INF/maven/io.aion/common-spring/pom.properties")) {
             if (in != null) {
-                build.load(in);
+                pomProperties.load(in);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return build.getProperty("version", "not packaged");
+        return pomProperties.getProperty("version", "not packaged");
     }
 }

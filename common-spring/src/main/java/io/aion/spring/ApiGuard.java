@@ -21,12 +21,12 @@ import org.springframework.web.filter.OncePerRequestFilter;
  */
 public final class ApiGuard extends OncePerRequestFilter {
 
-    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]", "::1");
+    private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "[::1]", "::1");
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
-    private static final String BEARER = "Bearer ";
+    private static final String BEARER_PREFIX = "Bearer ";
 
     private final ApiToken token;
-    private final AionProperties.Api api;
+    private final AionProperties.Api properties;
     private final List<OpenPath> openPaths;
 
     /**
@@ -34,9 +34,9 @@ public final class ApiGuard extends OncePerRequestFilter {
      *
      * @param openPaths the paths that need no token
      */
-    public ApiGuard(ApiToken token, AionProperties.Api api, List<OpenPath> openPaths) {
+    public ApiGuard(ApiToken token, AionProperties.Api properties, List<OpenPath> openPaths) {
         this.token = token;
-        this.api = api;
+        this.properties = properties;
         this.openPaths = List.copyOf(openPaths);
     }
 
@@ -58,13 +58,13 @@ public final class ApiGuard extends OncePerRequestFilter {
     }
 
     /** Returns whether the request has a read-only method. */
-    public static boolean isReading(HttpServletRequest request) {
+    public static boolean isReadOnly(HttpServletRequest request) {
         return SAFE_METHODS.contains(request.getMethod());
     }
 
     /** Returns whether a host name from a header or URL is a loopback name. */
     public static boolean isLoopback(String host) {
-        return LOOPBACK.contains(host.toLowerCase(Locale.ROOT));
+        return LOOPBACK_HOSTS.contains(host.toLowerCase(Locale.ROOT));
     }
 
     /** Returns the host of an {@code Origin} header, or an empty string. */
@@ -86,33 +86,33 @@ public final class ApiGuard extends OncePerRequestFilter {
     public boolean hasToken(HttpServletRequest request) {
         @Nullable String authorization = request.getHeader("Authorization");
         return authorization != null
-                && authorization.startsWith(BEARER)
-                && token.matches(authorization.substring(BEARER.length()));
+                && authorization.startsWith(BEARER_PREFIX)
+                && token.matches(authorization.substring(BEARER_PREFIX.length()));
     }
 
     /** Returns whether this is a read-only request with the {@link ApiToken#viewerAuthorization} header. */
     public boolean hasViewerToken(HttpServletRequest request) {
         @Nullable String authorization = request.getHeader("Authorization");
-        return isReading(request)
+        return isReadOnly(request)
                 && authorization != null
-                && authorization.startsWith(ApiToken.VIEWER)
-                && token.matches(authorization.substring(ApiToken.VIEWER.length()));
+                && authorization.startsWith(ApiToken.VIEWER_PREFIX)
+                && token.matches(authorization.substring(ApiToken.VIEWER_PREFIX.length()));
     }
 
     /**
      * Returns whether a raw path needs no token. An ambiguous path, such as one with {@code ..}, always needs the
      * token, because the server may resolve it to a protected path.
      */
-    public boolean isOpen(String path) {
+    public boolean isOpenPath(String path) {
         return openPaths.stream().anyMatch(entry -> entry.matches(path)) && !OpenPath.isAmbiguous(path);
     }
 
     private Optional<Refusal> check(HttpServletRequest request) {
         Optional<Refusal> hostRefusal = checkHost(request);
-        if (hostRefusal.isPresent() || isReading(request)) {
+        if (hostRefusal.isPresent() || isReadOnly(request)) {
             return hostRefusal;
         }
-        if (!isOpen(request.getRequestURI()) && !hasToken(request)) {
+        if (!isOpenPath(request.getRequestURI()) && !hasToken(request)) {
             return refusal(
                     HttpStatus.UNAUTHORIZED,
                     "a call that changes something needs the token in AION_HOME/token "
@@ -141,17 +141,17 @@ public final class ApiGuard extends OncePerRequestFilter {
         if (request.getHeader("Transfer-Encoding") != null) {
             return refusal(HttpStatus.LENGTH_REQUIRED, "the request needs the length of its body in Content-Length");
         }
-        if (request.getContentLengthLong() > api.maxBodyBytes()) {
+        if (request.getContentLengthLong() > properties.maxBodyBytes()) {
             return refusal(
                     HttpStatus.CONTENT_TOO_LARGE,
                     "the body has " + request.getContentLengthLong() + " bytes; aion.api.max-body-bytes allows "
-                            + api.maxBodyBytes());
+                            + properties.maxBodyBytes());
         }
         return Optional.empty();
     }
 
     private boolean isKnownHost(String host) {
-        return isLoopback(host) || api.allowedHosts().stream().anyMatch(host::equalsIgnoreCase);
+        return isLoopback(host) || properties.allowedHosts().stream().anyMatch(host::equalsIgnoreCase);
     }
 
     private static Optional<Refusal> refusal(HttpStatus status, String detail) {

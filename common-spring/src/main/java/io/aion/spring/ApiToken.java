@@ -13,9 +13,9 @@ import java.util.HexFormat;
 /** The API token in {@code AION_HOME/token}. Anyone who can read that file can change what this device runs. */
 public final class ApiToken {
 
-    static final String VIEWER = "Viewer ";
+    static final String VIEWER_PREFIX = "Viewer ";
 
-    private static final int BYTES = 32;
+    private static final int TOKEN_BYTES = 32;
 
     private final byte[] secret;
 
@@ -24,17 +24,17 @@ public final class ApiToken {
     }
 
     /** Reads the token, and creates it if it does not exist. */
-    public static ApiToken of(AionHome home) {
+    public static ApiToken readOrCreate(AionHome home) {
         try {
             Files.createDirectories(home.root());
-            byte[] random = new byte[BYTES];
+            byte[] random = new byte[TOKEN_BYTES];
             new SecureRandom().nextBytes(random);
             byte[] generated = (HexFormat.of().formatHex(random) + "\n").getBytes(StandardCharsets.UTF_8);
-            return new ApiToken(TextEncoding.text(CreateOnceFile.readOrCreate(home.token(), generated))
+            return new ApiToken(TextEncoding.text(CreateOnceFile.readOrCreate(home.tokenFile(), generated))
                     .strip());
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "the token file " + home.token() + " can't be made or read; the user that runs AION must own "
+                    "the token file " + home.tokenFile() + " can't be made or read; the user that runs AION must own "
                             + home.root(),
                     e);
         }
@@ -50,7 +50,7 @@ public final class ApiToken {
      * no sign-in, but can change nothing and sees no secrets.
      */
     public String viewerAuthorization() {
-        return VIEWER + new String(secret, StandardCharsets.UTF_8);
+        return VIEWER_PREFIX + new String(secret, StandardCharsets.UTF_8);
     }
 
     /** Returns the HMAC of a text, with the token as its key, in URL-safe Base64. */

@@ -32,14 +32,14 @@ public final class AtomicFile {
     private static final Logger log = LoggerFactory.getLogger(AtomicFile.class);
 
     /** The read limit, which far exceeds what any service writes. */
-    private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_READ_BYTES = 16 << 20;
 
     /** Equals Linux's limit on nested symbolic links. */
     private static final int MAX_LINKS = 40;
 
     private final Path file;
     /** Whether a user or another process may also write the file. */
-    private final boolean shared;
+    private final boolean isShared;
 
     private final FileAttribute<?>[] attrs;
 
@@ -48,9 +48,9 @@ public final class AtomicFile {
         this(file, false);
     }
 
-    private AtomicFile(Path file, boolean shared, FileAttribute<?>... attrs) {
+    private AtomicFile(Path file, boolean isShared, FileAttribute<?>... attrs) {
         this.file = file;
-        this.shared = shared;
+        this.isShared = isShared;
         this.attrs = attrs;
     }
 
@@ -63,14 +63,14 @@ public final class AtomicFile {
      * Returns a file that a user or another process may also write. Replacing it preserves its permissions and, if
      * possible, its owner and group. A new file is {@linkplain #secret secret}, because it may hold passwords.
      *
-     * @param link the file or a link to it; the file need not exist
+     * @param path the file or a link to it; the file need not exist
      * @throws FileSystemLoopException if the links form a loop
      */
-    public static AtomicFile shared(Path link) throws IOException {
-        Path target = link.toAbsolutePath();
+    public static AtomicFile shared(Path path) throws IOException {
+        Path target = path.toAbsolutePath();
         for (int i = 0; Files.isSymbolicLink(target); i++) {
             if (i == MAX_LINKS) {
-                throw new FileSystemLoopException(link.toString());
+                throw new FileSystemLoopException(path.toString());
             }
             target = target.resolveSibling(Files.readSymbolicLink(target));
         }
@@ -85,7 +85,7 @@ public final class AtomicFile {
     /** Returns the content, or an empty string if the file does not exist. */
     public String read() throws IOException {
         try (var in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
+            return new String(in.readNBytes(MAX_READ_BYTES), StandardCharsets.UTF_8);
         } catch (NoSuchFileException e) {
             return "";
         }
@@ -101,7 +101,7 @@ public final class AtomicFile {
         Files.createDirectories(folder());
         // Concurrent writers need unique names. A single writer reuses one name, and so removes the temporary file that
         // a crash has left.
-        Path temp = file.resolveSibling("." + file.getFileName() + (shared ? UUID.randomUUID() : "") + ".new");
+        Path temp = file.resolveSibling("." + file.getFileName() + (isShared ? UUID.randomUUID() : "") + ".new");
         Files.deleteIfExists(temp);
         try {
             try (FileChannel out =
@@ -112,7 +112,7 @@ public final class AtomicFile {
                 }
                 out.force(true);
             }
-            if (shared && Files.exists(file)) {
+            if (isShared && Files.exists(file)) {
                 copyPermissions(temp);
             }
             Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE);
@@ -120,24 +120,24 @@ public final class AtomicFile {
             Files.deleteIfExists(temp);
         }
         // A rename is durable only after its folder is synced.
-        force(folder());
+        fsync(folder());
     }
 
     /** Copies ownership and permissions, so that the user can still edit a file that AION has replaced as root. */
     private void copyPermissions(Path temp) throws IOException {
-        PosixFileAttributes before = Files.readAttributes(file, PosixFileAttributes.class);
+        PosixFileAttributes original = Files.readAttributes(file, PosixFileAttributes.class);
         PosixFileAttributeView view = Files.getFileAttributeView(temp, PosixFileAttributeView.class);
         try {
-            view.setGroup(before.group());
-            view.setOwner(before.owner());
+            view.setGroup(original.group());
+            view.setOwner(original.owner());
         } catch (IOException e) {
             log.debug("{} gets another owner", file, e);
         }
-        view.setPermissions(before.permissions());
+        view.setPermissions(original.permissions());
     }
 
     /** Returns the modification time, or empty if the file does not exist. */
-    public Optional<Instant> modified() {
+    public Optional<Instant> lastModified() {
         try {
             return Optional.of(
                     Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).toInstant());
@@ -149,11 +149,11 @@ public final class AtomicFile {
     /**
      * Sets the modification time, and creates the file if necessary. For an existing file, this works on a full disk.
      */
-    public void modified(Instant date) throws IOException {
+    public void lastModified(Instant time) throws IOException {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             write("");
         }
-        Files.setLastModifiedTime(file, FileTime.from(date));
+        Files.setLastModifiedTime(file, FileTime.from(time));
     }
 
     /** Returns the path. */
@@ -163,7 +163,7 @@ public final class AtomicFile {
     }
 
     /** Syncs a file's content, or a folder's entries, to disk. */
-    public static void force(Path path) throws IOException {
+    public static void fsync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }

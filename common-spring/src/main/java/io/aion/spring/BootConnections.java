@@ -21,15 +21,15 @@ import org.springframework.web.util.UriComponentsBuilder;
  */
 public final class BootConnections {
 
-    private static final String RABBITMQ = "spring.rabbitmq";
-    private static final String REDIS = "spring.data.redis";
-    private static final String MONGODB = "spring.mongodb";
+    private static final String RABBITMQ_PREFIX = "spring.rabbitmq";
+    private static final String REDIS_PREFIX = "spring.data.redis";
+    private static final String MONGODB_PREFIX = "spring.mongodb";
 
     /**
      * The properties that AION rejects. Ignoring one would connect to another server, or without the TLS that the user
      * asked for.
      */
-    private static final List<String> UNSUPPORTED = List.of(
+    private static final List<String> UNSUPPORTED_PROPERTIES = List.of(
             "ssl.bundle",
             "ssl.key-store",
             "ssl.trust-store",
@@ -39,7 +39,7 @@ public final class BootConnections {
             "additional-hosts");
 
     private final Binder binder;
-    private final Map<String, Object> urls = new HashMap<>();
+    private final Map<String, Object> derivedUrls = new HashMap<>();
 
     private BootConnections(Binder binder) {
         this.binder = binder;
@@ -51,95 +51,95 @@ public final class BootConnections {
      * @throws IllegalArgumentException if those properties ask for something that such a URL can't express
      */
     public static void apply(ConfigurableApplicationContext context) {
-        BootConnections boot = new BootConnections(Binder.get(context.getEnvironment()));
-        boot.derive("aion.rabbitmq.url", RABBITMQ, boot::rabbitMq);
-        boot.derive("aion.redis.url", REDIS, boot::redis);
-        boot.derive("aion.mongodb.url", MONGODB, boot::mongoDb);
-        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("bootConnections", boot.urls));
+        BootConnections connections = new BootConnections(Binder.get(context.getEnvironment()));
+        connections.derive("aion.rabbitmq.url", RABBITMQ_PREFIX, connections::rabbitMqUrl);
+        connections.derive("aion.redis.url", REDIS_PREFIX, connections::redisUrl);
+        connections.derive("aion.mongodb.url", MONGODB_PREFIX, connections::mongoDbUrl);
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("bootConnections", connections.derivedUrls));
     }
 
     private void derive(String property, String prefix, Supplier<String> url) {
         if (!binder.bind(prefix, Bindable.mapOf(String.class, String.class)).isBound()) {
             return;
         }
-        if (!get(property, "").isEmpty()) {
+        if (!propertyOrDefault(property, "").isEmpty()) {
             LoggerFactory.getLogger(BootConnections.class).warn("{} is set, so it overrides {}.*", property, prefix);
             return;
         }
-        for (String key : UNSUPPORTED) {
+        for (String key : UNSUPPORTED_PROPERTIES) {
             if (binder.bind(prefix + "." + key, String[].class).isBound()) {
                 throw new IllegalArgumentException("AION does not support " + prefix + "." + key + "; set " + property);
             }
         }
-        urls.put(property, url.get());
+        derivedUrls.put(property, url.get());
     }
 
     /** Builds the AMQP URL. Also derives the management URL from it, unless that is set. */
-    private String rabbitMq() {
+    private String rabbitMqUrl() {
         String[] addresses =
-                binder.bind(RABBITMQ + ".addresses", String[].class).orElseGet(() -> new String[0]);
+                binder.bind(RABBITMQ_PREFIX + ".addresses", String[].class).orElseGet(() -> new String[0]);
         if (addresses.length > 1) {
             throw new IllegalArgumentException(
-                    "AION connects to one RabbitMQ; name only one in " + RABBITMQ + ".addresses");
+                    "AION connects to one RabbitMQ; name only one in " + RABBITMQ_PREFIX + ".addresses");
         }
-        String address = addresses.length == 1 ? addresses[0] : host(RABBITMQ, tls(RABBITMQ) ? 5671 : 5672);
+        String address = addresses.length == 1 ? addresses[0] : hostAndPort(RABBITMQ_PREFIX, isTlsEnabled(RABBITMQ_PREFIX) ? 5671 : 5672);
         UriComponentsBuilder url = UriComponentsBuilder.fromUriString(
-                address.contains("://") ? address : (tls(RABBITMQ) ? "amqps://" : "amqp://") + address);
+                address.contains("://") ? address : (isTlsEnabled(RABBITMQ_PREFIX) ? "amqps://" : "amqp://") + address);
         UriComponents parsed = url.build();
         if (parsed.getUserInfo() == null) {
-            url.userInfo(encoded(RABBITMQ + ".username", "guest") + ":" + encoded(RABBITMQ + ".password", "guest"));
+            url.userInfo(encodedProperty(RABBITMQ_PREFIX + ".username", "guest") + ":" + encodedProperty(RABBITMQ_PREFIX + ".password", "guest"));
         }
         if (parsed.getPathSegments().isEmpty()) {
-            url.replacePath("/" + encoded(RABBITMQ + ".virtual-host", "aion"));
+            url.replacePath("/" + encodedProperty(RABBITMQ_PREFIX + ".virtual-host", "aion"));
         }
         String management = ("amqps".equals(parsed.getScheme()) ? "https://%s@%s:15671" : "http://%s@%s:15672")
                 .formatted(url.build().getUserInfo(), parsed.getHost());
-        urls.put("aion.rabbitmq.management-url", get("aion.rabbitmq.management-url", management));
+        derivedUrls.put("aion.rabbitmq.management-url", propertyOrDefault("aion.rabbitmq.management-url", management));
         return url.build().toUriString();
     }
 
-    private String redis() {
-        String url = get(
-                REDIS + ".url", "redis://" + login(REDIS) + host(REDIS, 6379) + "/" + get(REDIS + ".database", "0"));
-        return tls(REDIS) ? url.replaceFirst("^redis:", "rediss:") : url;
+    private String redisUrl() {
+        String url = propertyOrDefault(
+                REDIS_PREFIX + ".url", "redis://" + userInfoPrefix(REDIS_PREFIX) + hostAndPort(REDIS_PREFIX, 6379) + "/" + propertyOrDefault(REDIS_PREFIX + ".database", "0"));
+        return isTlsEnabled(REDIS_PREFIX) ? url.replaceFirst("^redis:", "rediss:") : url;
     }
 
-    private String mongoDb() {
-        String protocol = get(MONGODB + ".protocol", "mongodb");
-        String host = protocol.endsWith("+srv") ? get(MONGODB + ".host", "") : host(MONGODB, 27017);
-        String url = get(
-                MONGODB + ".uri",
-                protocol + "://" + login(MONGODB) + host + "/" + encoded(MONGODB + ".database", "aion"));
+    private String mongoDbUrl() {
+        String protocol = propertyOrDefault(MONGODB_PREFIX + ".protocol", "mongodb");
+        String host = protocol.endsWith("+srv") ? propertyOrDefault(MONGODB_PREFIX + ".host", "") : hostAndPort(MONGODB_PREFIX, 27017);
+        String url = propertyOrDefault(
+                MONGODB_PREFIX + ".uri",
+                protocol + "://" + userInfoPrefix(MONGODB_PREFIX) + host + "/" + encodedProperty(MONGODB_PREFIX + ".database", "aion"));
         url = withOption(url, "authSource", "authentication-database");
         return withOption(withOption(url, "replicaSet", "replica-set-name"), "tls", "ssl.enabled");
     }
 
     private String withOption(String url, String option, String key) {
-        String value = encoded(MONGODB + "." + key, "");
+        String value = encodedProperty(MONGODB_PREFIX + "." + key, "");
         return value.isEmpty() ? url : url + (url.contains("?") ? "&" : "?") + option + "=" + value;
     }
 
-    private String host(String prefix, int port) {
-        return get(prefix + ".host", "localhost") + ":" + get(prefix + ".port", Integer.toString(port));
+    private String hostAndPort(String prefix, int defaultPort) {
+        return propertyOrDefault(prefix + ".host", "localhost") + ":" + propertyOrDefault(prefix + ".port", Integer.toString(defaultPort));
     }
 
-    private String login(String prefix) {
-        String login = encoded(prefix + ".username", "") + ":" + encoded(prefix + ".password", "");
-        return login.equals(":") ? "" : login + "@";
+    private String userInfoPrefix(String prefix) {
+        String userInfo = encodedProperty(prefix + ".username", "") + ":" + encodedProperty(prefix + ".password", "");
+        return userInfo.equals(":") ? "" : userInfo + "@";
     }
 
-    private boolean tls(String prefix) {
+    private boolean isTlsEnabled(String prefix) {
         return binder.bind(prefix + ".ssl.enabled", Boolean.class).orElseGet(() -> false);
     }
 
-    private String encoded(String name, String fallback) {
-        return UriText.encode(get(name, fallback));
+    private String encodedProperty(String name, String fallback) {
+        return UriText.encode(propertyOrDefault(name, fallback));
     }
 
     /**
      * Returns a property, or the fallback if it is blank, because Compose turns an unset variable into an empty one.
      */
-    private String get(String name, String fallback) {
+    private String propertyOrDefault(String name, String fallback) {
         String value = binder.bind(name, String.class).orElseGet(() -> "");
         return value.isBlank() ? fallback : value;
     }

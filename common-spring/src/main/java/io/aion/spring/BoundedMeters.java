@@ -19,23 +19,23 @@ import java.util.function.Function;
 public final class BoundedMeters<K> {
 
     private final MeterRegistry registry;
-    private final int max;
+    private final int maxItems;
     private final Function<K, List<Meter>> factory;
-    private final Map<K, List<Meter>> meters = new HashMap<>();
-    private volatile int hidden;
+    private final Map<K, List<Meter>> metersByItem = new HashMap<>();
+    private volatile int hiddenCount;
 
     /**
      * Creates an empty set.
      *
-     * @param part this set's label in the gauge {@link AionMeter#HIDDEN}, which counts the items beyond the limit
-     * @param max the maximum number of items with metrics
+     * @param label this set's label in the gauge {@link AionMeter#HIDDEN}, which counts the items beyond the limit
+     * @param maxItems the maximum number of items with metrics
      * @param factory registers the metrics of one item
      */
-    public BoundedMeters(MeterRegistry registry, String part, int max, Function<K, List<Meter>> factory) {
+    public BoundedMeters(MeterRegistry registry, String label, int maxItems, Function<K, List<Meter>> factory) {
         this.registry = registry;
-        this.max = max;
+        this.maxItems = maxItems;
         this.factory = factory;
-        AionMeter.HIDDEN.gauge(registry, () -> hidden, part);
+        AionMeter.HIDDEN.gauge(registry, () -> hiddenCount, label);
     }
 
     /**
@@ -43,19 +43,19 @@ public final class BoundedMeters<K> {
      * get metrics in the given order.
      */
     public void update(Collection<K> items) {
-        Set<K> wanted = new HashSet<>(items);
-        meters.entrySet().removeIf(entry -> {
-            boolean gone = !wanted.contains(entry.getKey());
-            if (gone) {
+        Set<K> currentItems = new HashSet<>(items);
+        metersByItem.entrySet().removeIf(entry -> {
+            boolean isRemoved = !currentItems.contains(entry.getKey());
+            if (isRemoved) {
                 entry.getValue().forEach(registry::remove);
             }
-            return gone;
+            return isRemoved;
         });
         for (K item : items) {
-            if (meters.size() < max && !meters.containsKey(item)) {
-                meters.put(item, factory.apply(item));
+            if (metersByItem.size() < maxItems && !metersByItem.containsKey(item)) {
+                metersByItem.put(item, factory.apply(item));
             }
         }
-        hidden = wanted.size() - meters.size();
+        hiddenCount = currentItems.size() - metersByItem.size();
     }
 }

@@ -18,7 +18,7 @@ public final class CallerHeaders {
     public static final String CLIENT = "Aion-Client";
 
     /** The value of {@link #CLIENT} when a service of AION calls on its own behalf. */
-    public static final String AION = "aion";
+    public static final String AION_CLIENT = "aion";
 
     /** The caller's address, for a request that avis-backend has forwarded. */
     public static final String ADDRESS = "Aion-Address";

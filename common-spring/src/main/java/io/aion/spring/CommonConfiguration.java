@@ -33,7 +33,7 @@ public class CommonConfiguration {
 
     @Bean
     LogReaderFactory logReaderFactory(BrokerAddress address) {
-        return LogReaderFactory.separate(address);
+        return LogReaderFactory.unshared(address);
     }
 
     @Bean
@@ -43,7 +43,7 @@ public class CommonConfiguration {
 
     @Bean
     ApiToken apiToken(AionHome home) {
-        return ApiToken.of(home);
+        return ApiToken.readOrCreate(home);
     }
 
     @Bean
@@ -52,8 +52,8 @@ public class CommonConfiguration {
     }
 
     @Bean
-    MeterRefresh meterRefresh(ObjectProvider<MeterSource> sources, AionProperties properties) {
-        return new MeterRefresh(
+    MeterRefresher meterRefresh(ObjectProvider<MeterSource> sources, AionProperties properties) {
+        return new MeterRefresher(
                 sources.orderedStream().toList(), properties.meters().every());
     }
 }

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public final class DataLinks {
 
-    private static final long DAY = Duration.ofDays(1).toSeconds();
+    private static final long SECONDS_PER_DAY = Duration.ofDays(1).toSeconds();
 
     private final ApiToken token;
     private final Clock clock;
@@ -30,20 +30,20 @@ public final class DataLinks {
      */
     public String urlFor(String path) {
         // Expire at the end of tomorrow, in UTC.
-        long expires = (clock.instant().getEpochSecond() / DAY + 2) * DAY;
-        return "/api/data?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8) + "&until=" + expires + "&proof="
-                + sign(path, expires);
+        long expiryEpochSecond = (clock.instant().getEpochSecond() / SECONDS_PER_DAY + 2) * SECONDS_PER_DAY;
+        return "/api/data?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8) + "&until=" + expiryEpochSecond + "&proof="
+                + sign(path, expiryEpochSecond);
     }
 
     /** Returns whether the signature is correct and has not expired. */
-    public boolean isValid(String path, long expires, String signature) {
-        return clock.instant().getEpochSecond() < expires
+    public boolean isValid(String path, long expiryEpochSecond, String signature) {
+        return clock.instant().getEpochSecond() < expiryEpochSecond
                 && MessageDigest.isEqual(
-                        sign(path, expires).getBytes(StandardCharsets.UTF_8),
+                        sign(path, expiryEpochSecond).getBytes(StandardCharsets.UTF_8),
                         signature.getBytes(StandardCharsets.UTF_8));
     }
 
-    private String sign(String path, long expires) {
-        return token.sign("file " + expires + " " + path);
+    private String sign(String path, long expiryEpochSecond) {
+        return token.sign("file " + expiryEpochSecond + " " + path);
     }
 }

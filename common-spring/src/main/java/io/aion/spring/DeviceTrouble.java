@@ -32,15 +32,15 @@ public record DeviceTrouble(
         String cause,
         Map<String, Double> figures) {
 
-    private static final int MAX_REASON = 300;
+    private static final int MAX_REASON_LENGTH = 300;
 
     /**
      * Truncates the reason. Also supplies defaults for {@code since}, {@code cure}, {@code cause} and {@code figures},
      * which older releases do not send or store.
      */
     public DeviceTrouble {
-        if (reason.codePointCount(0, reason.length()) > MAX_REASON) {
-            reason = reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON - 1)) + "…";
+        if (reason.codePointCount(0, reason.length()) > MAX_REASON_LENGTH) {
+            reason = reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON_LENGTH - 1)) + "…";
         }
         since = Objects.requireNonNullElse(since, at);
         cure = Objects.requireNonNullElse(cure, "");
@@ -62,14 +62,14 @@ public record DeviceTrouble(
     }
 
     /** Returns a copy that is attributed to the named worker. */
-    public DeviceTrouble onWorker(String name) {
+    public DeviceTrouble withWorker(String name) {
         return new DeviceTrouble(code, name, subject, text, reason, at, since, cure, cause, figures);
     }
 
     /** Returns a copy with the start time, in ISO 8601. For an event, this also sets {@code at}. */
     public DeviceTrouble withStart(String time) {
-        String event = kind().isEvent() ? time : "";
-        return new DeviceTrouble(code, worker, subject, text, reason, event, time, cure, cause, figures);
+        String eventTime = kind().isEvent() ? time : "";
+        return new DeviceTrouble(code, worker, subject, text, reason, eventTime, time, cure, cause, figures);
     }
 
     /** Returns a copy with a cause and its fix. An empty fix keeps the current {@code cure}. */
@@ -87,7 +87,7 @@ public record DeviceTrouble(
      * Returns whether this alert reports that the given AION service does not respond. Only alerts about this device
      * count, and not those about a worker.
      */
-    public boolean isSilenceOf(String service) {
+    public boolean reportsUnresponsive(String service) {
         return kind() == PipelineTrouble.UNKNOWN && worker.isEmpty() && subject.equals(service);
     }
 }

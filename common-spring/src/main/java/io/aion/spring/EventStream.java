@@ -12,9 +12,9 @@ import java.time.Duration;
  */
 public final class EventStream {
 
-    private static final byte[] COMMENT = ":\n\n".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] EMPTY_COMMENT = ":\n\n".getBytes(StandardCharsets.UTF_8);
     private final OutputStream out;
-    private long lastWrite = System.nanoTime();
+    private long lastWriteNanos = System.nanoTime();
 
     /** Starts the response immediately, so that the subscriber sees that it is connected. */
     public EventStream(HttpServletResponse response) throws IOException {
@@ -22,7 +22,7 @@ public final class EventStream {
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
         response.setHeader("Cache-Control", "no-store");
         out = response.getOutputStream();
-        out.write(COMMENT);
+        out.write(EMPTY_COMMENT);
         out.flush();
     }
 
@@ -45,25 +45,25 @@ public final class EventStream {
         write("event: " + name + "\n", json);
     }
 
-    private void write(String head, byte[] json) throws IOException {
-        out.write((head + "data: ").getBytes(StandardCharsets.UTF_8));
+    private void write(String fieldLines, byte[] json) throws IOException {
+        out.write((fieldLines + "data: ").getBytes(StandardCharsets.UTF_8));
         out.write(json);
         out.write("\n\n".getBytes(StandardCharsets.UTF_8));
         out.flush();
-        lastWrite = System.nanoTime();
+        lastWriteNanos = System.nanoTime();
     }
 
     /** Sends a keep-alive comment. */
-    public void keepAlive() throws IOException {
-        out.write(COMMENT);
+    public void sendKeepAlive() throws IOException {
+        out.write(EMPTY_COMMENT);
         out.flush();
-        lastWrite = System.nanoTime();
+        lastWriteNanos = System.nanoTime();
     }
 
     /** Sends a keep-alive if nothing was sent for the given time. */
-    void keepAliveAfter(Duration idle) throws IOException {
-        if (System.nanoTime() - lastWrite >= idle.toNanos()) {
-            keepAlive();
+    void sendKeepAliveIfIdle(Duration maxIdle) throws IOException {
+        if (System.nanoTime() - lastWriteNanos >= maxIdle.toNanos()) {
+            sendKeepAlive();
         }
     }
 }

@@ -25,7 +25,7 @@ public record HealthFacts(
 
     /** The facts before any service has responded. */
     public static final HealthFacts NONE = new HealthFacts(
-            new Broker(List.of(), "", "", null, List.of(), Room.ENOUGH, Map.of()),
+            new Broker(List.of(), "", "", null, List.of(), Room.NO_PROBLEMS, Map.of()),
             new Board(List.of(), List.of(), 0, 0, 0, null, null, true),
             new Log(0, ""),
             new Disk(null, null),
@@ -52,7 +52,7 @@ public record HealthFacts(
 
         /** Defaults the components that an older service broker omits. */
         public Broker {
-            room = Objects.requireNonNullElse(room, Room.ENOUGH);
+            room = Objects.requireNonNullElse(room, Room.NO_PROBLEMS);
             refusedPages = Objects.requireNonNullElse(refusedPages, Map.of());
         }
     }
@@ -72,7 +72,7 @@ public record HealthFacts(
             List<NamedQueueFile.Overflow> overflows) {
 
         /** Nothing to report. */
-        public static final Room ENOUGH = new Room(List.of(), Map.of(), "", List.of());
+        public static final Room NO_PROBLEMS = new Room(List.of(), Map.of(), "", List.of());
 
         /** An older service broker reports no overflows. */
         public Room {

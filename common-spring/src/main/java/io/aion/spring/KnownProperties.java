@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAware, PriorityOrdered {
 
-    private static final String METADATA = "META-INF/spring-configuration-metadata.json";
+    private static final String METADATA_RESOURCE = "META-INF/spring-configuration-metadata.json";
     private static final String PREFIX = "aion.";
 
     private ConfigurableEnvironment environment = new StandardEnvironment();
@@ -50,22 +50,22 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
-        Set<String> known = knownNames();
-        List<String> faults = new ArrayList<>();
+        Set<String> knownNames = loadKnownNames();
+        List<String> errors = new ArrayList<>();
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (source instanceof EnumerablePropertySource<?> enumerable && isChecked(source.getName())) {
                 for (String name : enumerable.getPropertyNames()) {
-                    String canonical = canonical(name);
-                    if (canonical.startsWith(PREFIX) && !known.contains(canonical)) {
-                        faults.add(
-                                name + " (" + source.getName() + "): did you mean " + nearest(canonical, known) + "?");
+                    String canonicalName = canonicalize(name);
+                    if (canonicalName.startsWith(PREFIX) && !knownNames.contains(canonicalName)) {
+                        errors.add(
+                                name + " (" + source.getName() + "): did you mean " + suggestion(canonicalName, knownNames) + "?");
                     }
                 }
             }
         }
-        faults.addAll(variableFaults(environment.getSystemEnvironment().keySet(), known));
-        if (!faults.isEmpty()) {
-            throw new UnknownPropertiesException(faults);
+        errors.addAll(variableErrors(environment.getSystemEnvironment().keySet(), knownNames));
+        if (!errors.isEmpty()) {
+            throw new UnknownPropertiesException(errors);
         }
     }
 
@@ -73,16 +73,16 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
      * Returns an error for each unknown environment variable with a service's prefix. In a variable's name, dots and
      * dashes become underscores, as in {@code AION_STATUS_KANBAN_FILE_EVERY}.
      */
-    static List<String> variableFaults(Set<String> variables, Set<String> known) {
-        Set<String> valid =
-                known.stream().map(KnownProperties::variable).collect(Collectors.toCollection(TreeSet::new));
+    static List<String> variableErrors(Set<String> variables, Set<String> knownNames) {
+        Set<String> validVariables =
+                knownNames.stream().map(KnownProperties::toVariableName).collect(Collectors.toCollection(TreeSet::new));
         List<String> prefixes =
-                services(known).map(service -> variable(service) + "_").toList();
+                servicePrefixes(knownNames).map(service -> toVariableName(service) + "_").toList();
         return variables.stream()
                 .filter(name -> prefixes.stream().anyMatch(name::startsWith))
-                .filter(name -> !valid.contains(withoutIndex(name)))
+                .filter(name -> !validVariables.contains(withoutIndex(name)))
                 .sorted()
-                .map(name -> name + " (environment): did you mean " + nearest(withoutIndex(name), valid) + "?")
+                .map(name -> name + " (environment): did you mean " + suggestion(withoutIndex(name), validVariables) + "?")
                 .toList();
     }
 
@@ -92,15 +92,15 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
     }
 
     /** Returns the property prefixes of services, recognized by a dash in the segment after {@code aion.}. */
-    private static Stream<String> services(Set<String> known) {
-        return known.stream()
+    private static Stream<String> servicePrefixes(Set<String> knownNames) {
+        return knownNames.stream()
                 .map(property -> property.split("\\."))
                 .filter(parts -> parts.length > 2 && parts[1].contains("-"))
                 .map(parts -> parts[0] + "." + parts[1])
                 .distinct();
     }
 
-    private static String variable(String property) {
+    private static String toVariableName(String property) {
         return property.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
@@ -112,23 +112,23 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
     }
 
     /** Normalizes a name, such as {@code aion.api.allowedHosts[0]} to {@code aion.api.allowed-hosts}. */
-    private static String canonical(String name) {
-        int index = name.indexOf('[');
-        return (index < 0 ? name : name.substring(0, index))
+    private static String canonicalize(String name) {
+        int bracketIndex = name.indexOf('[');
+        return (bracketIndex < 0 ? name : name.substring(0, bracketIndex))
                 .replaceAll("([a-z0-9])([A-Z])", "$1-$2")
                 .toLowerCase(Locale.ROOT);
     }
 
-    private static String nearest(String name, Set<String> known) {
-        return Spelling.nearest(name, known).orElse("one of " + known);
+    private static String suggestion(String name, Set<String> knownNames) {
+        return Spelling.nearest(name, knownNames).orElse("one of " + knownNames);
     }
 
-    private static Set<String> knownNames() {
+    private static Set<String> loadKnownNames() {
         Set<String> names = new TreeSet<>();
         JsonMapper mapper = JsonMapper.shared();
         try {
             for (URL url :
-                    Collections.list(KnownProperties.class.getClassLoader().getResources(METADATA))) {
+                    Collections.list(KnownProperties.class.getClassLoader().getResources(METADATA_RESOURCE))) {
                 try (InputStream in = url.openStream()) {
                     for (JsonNode property : mapper.readTree(in).path("properties")) {
                         String name = property.path("name").asString("");

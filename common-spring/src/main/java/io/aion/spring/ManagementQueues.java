@@ -28,47 +28,47 @@ public final class ManagementQueues {
     /**
      * The statistics of a queue.
      *
-     * @param counted whether statistics are available. A new queue or a queue without a leader has none
+     * @param hasCounts whether statistics are available. A new queue or a queue without a leader has none
      * @param ready the number of kanban waiting for delivery
      * @param unacknowledged the number of kanban delivered but not acknowledged
-     * @param left the number of kanban consumed since RabbitMQ started counting
-     * @param oneConsumer whether the queue has a single active consumer
-     * @param leftRate the number of kanban consumed per second
+     * @param consumed the number of kanban consumed since RabbitMQ started counting
+     * @param hasSingleActiveConsumer whether the queue has a single active consumer
+     * @param consumeRate the number of kanban consumed per second
      */
-    public record Queue(
-            boolean counted, long ready, long unacknowledged, long left, boolean oneConsumer, double leftRate) {}
+    public record QueueStats(
+            boolean hasCounts, long ready, long unacknowledged, long consumed, boolean hasSingleActiveConsumer, double consumeRate) {}
 
-    private final URI management;
-    private final URI api;
+    private final URI managementUrl;
+    private final URI apiUrl;
     private final String ownVhost;
     private final String authorization;
 
     /**
      * Creates a client.
      *
-     * @param management the URL of the management API, including user and password; see {@link ManagementAddress}
+     * @param managementUrl the URL of the management API, including user and password; see {@link ManagementAddress}
      */
-    public ManagementQueues(URI management, BrokerAddress address) {
-        this.management = management;
-        ManagementAddress endpoint = new ManagementAddress(management);
-        api = endpoint.apiUrl();
+    public ManagementQueues(URI managementUrl, BrokerAddress address) {
+        this.managementUrl = managementUrl;
+        ManagementAddress endpoint = new ManagementAddress(managementUrl);
+        apiUrl = endpoint.apiUrl();
         ownVhost = address.virtualHost();
         authorization = endpoint.authorization();
     }
 
     /** Returns all queues by name. The counts are a few seconds old. */
-    public Map<String, Queue> read() throws IOException {
+    public Map<String, QueueStats> read() throws IOException {
         return read(ownVhost);
     }
 
     /** Returns the queues of any virtual host. Throws {@link java.io.FileNotFoundException} if it does not exist. */
-    public Map<String, Queue> read(String virtualHost) throws IOException {
-        Map<String, Queue> all = new HashMap<>();
+    public Map<String, QueueStats> read(String virtualHost) throws IOException {
+        Map<String, QueueStats> queues = new HashMap<>();
         for (JsonNode queue :
                 get("/queues/" + UriText.encode(virtualHost) + "?disable_stats=false&columns=" + COLUMNS)) {
-            all.put(queue.path("name").asString(""), queue(queue));
+            queues.put(queue.path("name").asString(""), parseStats(queue));
         }
-        return all;
+        return queues;
     }
 
     /** Returns whether the target's exchange has a binding with exactly the target's routing key. */
@@ -83,9 +83,9 @@ public final class ManagementQueues {
     private JsonNode get(String path) throws IOException {
         // For one request every five seconds, the JDK's HttpClient would waste threads and buffers.
         HttpURLConnection connection =
-                (HttpURLConnection) URI.create(api + path).toURL().openConnection();
+                (HttpURLConnection) URI.create(apiUrl + path).toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(BrokerTls.createSslContext(management).getSocketFactory());
+            secure.setSSLSocketFactory(BrokerTls.createSslContext(managementUrl).getSocketFactory());
         }
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
@@ -97,9 +97,9 @@ public final class ManagementQueues {
         }
     }
 
-    private static Queue queue(JsonNode queue) {
+    private static QueueStats parseStats(JsonNode queue) {
         JsonNode stats = queue.path("message_stats");
-        return new Queue(
+        return new QueueStats(
                 queue.has("messages_ready") && queue.has("messages_unacknowledged"),
                 queue.path("messages_ready").asLong(0),
                 queue.path("messages_unacknowledged").asLong(0),

@@ -27,10 +27,10 @@ public final class Notices {
     /**
      * A stored notice.
      *
-     * @param written the modification time of its file, which distinguishes it from an earlier notice with the same
+     * @param writtenAt the modification time of its file, which distinguishes it from an earlier notice with the same
      *     name
      */
-    public record Notice(String name, String text, Instant written) {}
+    public record Notice(String name, String text, Instant writtenAt) {}
 
     public Notices(AionHome home) {
         folder = home.root().resolve("notices");
@@ -55,7 +55,7 @@ public final class Notices {
     }
 
     /** Returns up to 100 notices, sorted by name. */
-    public List<Notice> all() {
+    public List<Notice> readAll() {
         return Stream.ofNullable(folder.toFile().list((_, name) -> !name.startsWith(".")))
                 .flatMap(Arrays::stream)
                 .sorted()
@@ -66,11 +66,11 @@ public final class Notices {
 
     private Optional<Notice> read(String name) {
         AtomicFile file = new AtomicFile(folder.resolve(name));
-        return file.modified().map(date -> {
+        return file.lastModified().map(modifiedAt -> {
             try {
-                return new Notice(name, file.read().strip(), date);
+                return new Notice(name, file.read().strip(), modifiedAt);
             } catch (IOException e) {
-                return new Notice(name, "AION can't read the details in " + file, date);
+                return new Notice(name, "AION can't read the details in " + file, modifiedAt);
             }
         });
     }

@@ -14,7 +14,7 @@ public record OpenPath(String prefix) {
     /**
      * Matches a segment that is one or two dots, or contains a semicolon, a backslash or an encoded slash or backslash.
      */
-    private static final Pattern AMBIGUOUS = Pattern.compile("(?i)(\\.|%2e){1,2}|.*(;|\\\\|%2f|%5c).*");
+    private static final Pattern AMBIGUOUS_SEGMENT = Pattern.compile("(?i)(\\.|%2e){1,2}|.*(;|\\\\|%2f|%5c).*");
 
     public OpenPath {
         if (!prefix.startsWith("/") || prefix.length() < 3) {
@@ -32,6 +32,6 @@ public record OpenPath(String prefix) {
      */
     public static boolean isAmbiguous(String path) {
         return Arrays.stream(path.split("/"))
-                .anyMatch(segment -> AMBIGUOUS.matcher(segment).matches());
+                .anyMatch(segment -> AMBIGUOUS_SEGMENT.matcher(segment).matches());
     }
 }

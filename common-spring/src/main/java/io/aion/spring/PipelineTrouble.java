@@ -73,7 +73,7 @@ public enum PipelineTrouble {
     }
 
     /** Creates an alert of this kind without a start time. An empty subject means the whole device. */
-    public DeviceTrouble about(String subject, String reason) {
+    public DeviceTrouble createAlert(String subject, String reason) {
         String text = (subject + " " + summary).strip();
         return new DeviceTrouble(code(), "", subject, text, reason, "", "", fix.formatted(subject), "", Map.of());
     }

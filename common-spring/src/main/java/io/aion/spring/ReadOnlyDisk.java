@@ -19,7 +19,7 @@ public final class ReadOnlyDisk {
      * <p>The check opens an empty file for writing, because ext4 may refuse writes after an error without reporting a
      * read-only mount. Only the first call, which creates that file, writes anything.
      */
-    public static String problem(Path folder) {
+    public static String findProblem(Path folder) {
         try {
             Files.newByteChannel(folder.resolve(".writable"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                     .close();

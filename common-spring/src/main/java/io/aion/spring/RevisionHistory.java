@@ -22,34 +22,34 @@ public final class RevisionHistory {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionHistory.class);
 
     private final Path folder;
-    private final Pattern relevant;
-    private String last = "";
+    private final Pattern startPattern;
+    private String lastReadName = "";
 
     /**
      * Creates a reader.
      *
-     * @param relevant selects the first revision to return: the oldest whose text matches. Earlier revisions are not
+     * @param startPattern selects the first revision to return: the oldest whose text matches. Earlier revisions are not
      *     parsed
      */
-    public RevisionHistory(Path folder, Pattern relevant) {
+    public RevisionHistory(Path folder, Pattern startPattern) {
         this.folder = folder;
-        this.relevant = relevant;
+        this.startPattern = startPattern;
     }
 
     /** Returns the valid revisions that were not returned before, oldest first, up to the one in effect. */
     public List<ServicesFile> readNew() {
         List<ServicesFile> files = new ArrayList<>();
-        String newest = inEffect(folder).orElse("");
-        for (String name : names(folder)
-                .filter(rev -> rev.compareTo(last) > 0 && rev.compareTo(newest) <= 0)
+        String currentName = nameInEffect(folder).orElse("");
+        for (String name : revisionNames(folder)
+                .filter(revision -> revision.compareTo(lastReadName) > 0 && revision.compareTo(currentName) <= 0)
                 .sorted()
                 .toList()) {
             try {
-                byte[] content = Files.readAllBytes(ownPart(folder, name));
-                if (!last.isEmpty()
-                        || relevant.matcher(new String(content, StandardCharsets.UTF_8))
+                byte[] content = Files.readAllBytes(ownPartFile(folder, name));
+                if (!lastReadName.isEmpty()
+                        || startPattern.matcher(new String(content, StandardCharsets.UTF_8))
                                 .find()) {
-                    last = name;
+                    lastReadName = name;
                     ServicesParser.parseAccepted(content, name).file().ifPresent(files::add);
                 }
             } catch (IOException e) {
@@ -63,20 +63,20 @@ public final class RevisionHistory {
      * Returns the name of the newest revision that is not pending. A pending revision is stored, but still waits to
      * take effect.
      */
-    public static Optional<String> inEffect(Path folder) {
-        return names(folder)
+    public static Optional<String> nameInEffect(Path folder) {
+        return revisionNames(folder)
                 .sorted(Comparator.reverseOrder())
                 .filter(name -> !isPending(folder, name))
                 .findFirst();
     }
 
     static boolean isPending(Path folder, String name) {
-        return Files.exists(folder.resolve(name + ServicesView.PENDING));
+        return Files.exists(folder.resolve(name + ServicesView.PENDING_SUFFIX));
     }
 
-    static Stream<String> names(Path folder) {
+    static Stream<String> revisionNames(Path folder) {
         return Stream.ofNullable(folder.toFile()
-                        .list((_, name) -> ServicesView.REVISION.matcher(name).matches()))
+                        .list((_, name) -> ServicesView.REVISION_NAME.matcher(name).matches()))
                 .flatMap(Arrays::stream);
     }
 
@@ -84,8 +84,8 @@ public final class RevisionHistory {
      * Returns the file that applies to this device. A revision for several devices has a separate file with this
      * device's part. Any other revision applies as it is.
      */
-    static Path ownPart(Path folder, String name) {
-        Path part = folder.resolve(name + ServicesView.OWN_PART);
+    static Path ownPartFile(Path folder, String name) {
+        Path part = folder.resolve(name + ServicesView.OWN_PART_SUFFIX);
         return Files.exists(part) ? part : folder.resolve(name);
     }
 }

@@ -18,12 +18,12 @@ public record RulesRevision(String name) {
      * Returns whether the rules run the revision in effect. Returns false if status-kanban has no URL or does not
      * respond within 1 s.
      */
-    public static boolean isInEffect(String statusKanban, AionHome home) {
+    public static boolean isInEffect(String statusKanbanUrl, AionHome home) {
         ServiceRequest request =
-                new ServiceRequest("GET", statusKanban.replaceAll("/$", "") + PATH, Duration.ofSeconds(1));
-        try (ServiceAnswer answer = request.send()) {
-            return RevisionHistory.inEffect(home.config().resolve("revisions"))
-                    .filter(answer.orThrow().json(RulesRevision.class).name()::equals)
+                new ServiceRequest("GET", statusKanbanUrl.replaceAll("/$", "") + PATH, Duration.ofSeconds(1));
+        try (ServiceResponse response = request.send()) {
+            return RevisionHistory.nameInEffect(home.config().resolve("revisions"))
+                    .filter(response.orThrow().readJson(RulesRevision.class).name()::equals)
                     .isPresent();
         } catch (IOException | IllegalArgumentException e) {
             return false;

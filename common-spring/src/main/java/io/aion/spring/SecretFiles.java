@@ -25,7 +25,7 @@ public final class SecretFiles {
     private static final int MAX_BYTES = 64 * 1024;
 
     private final Path folder;
-    private final List<Path> folders;
+    private final List<Path> searchFolders;
     private final @Nullable String locationHint;
 
     /** Creates a reader for a folder, which need not exist yet. */
@@ -41,7 +41,7 @@ public final class SecretFiles {
      */
     SecretFiles(Path folder, Map<String, String> environment) {
         this.folder = folder;
-        folders = environment.get("SECRETS_MOUNT") instanceof String mount
+        searchFolders = environment.get("SECRETS_MOUNT") instanceof String mount
                 ? List.of(Path.of(mount), folder)
                 : List.of(folder);
         locationHint = environment.get("SECRETS_PLACE");
@@ -49,7 +49,7 @@ public final class SecretFiles {
 
     /** Returns the names of all secrets, or none if the folder is unreadable. */
     public Set<String> names() {
-        return folders.stream()
+        return searchFolders.stream()
                 .flatMap(dir -> Stream.ofNullable(dir.toFile().listFiles(File::isFile)))
                 .flatMap(Arrays::stream)
                 .map(File::getName)
@@ -60,18 +60,18 @@ public final class SecretFiles {
     /**
      * Replaces every {@code ${secret:name}} in the text with that secret.
      *
-     * @param used receives the inserted values
+     * @param insertedValues receives the inserted values
      * @throws IOException with advice, if a secret is missing or is not text
      */
-    public String fill(String text, Collection<String> used) throws IOException {
+    public String substitute(String text, Collection<String> insertedValues) throws IOException {
         Matcher reference = REFERENCE.matcher(text);
-        StringBuilder filled = new StringBuilder();
+        StringBuilder result = new StringBuilder();
         while (reference.find()) {
             String content = read(reference.group(1));
-            used.add(content);
-            reference.appendReplacement(filled, Matcher.quoteReplacement(content));
+            insertedValues.add(content);
+            reference.appendReplacement(result, Matcher.quoteReplacement(content));
         }
-        return reference.appendTail(filled).toString();
+        return reference.appendTail(result).toString();
     }
 
     /**
@@ -80,7 +80,7 @@ public final class SecretFiles {
      * @throws IOException with advice, if the secret is missing, unreadable or not text
      */
     public String read(String name) throws IOException {
-        Path file = folders.stream()
+        Path file = searchFolders.stream()
                 .map(dir -> dir.resolve(name))
                 .filter(Files::exists)
                 .findFirst()

@@ -10,7 +10,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 /** Builds the Spring application for a standalone service, with the defaults that all services share. */
 public final class ServiceProgram {
 
-    private static final Pattern DASH = Pattern.compile("-(.)");
+    private static final Pattern DASH_AND_LETTER = Pattern.compile("-(.)");
 
     private ServiceProgram() {}
 
@@ -18,13 +18,13 @@ public final class ServiceProgram {
      * Returns a builder that is ready to run. Add further defaults with
      * {@link SpringApplicationBuilder#properties(String...)}.
      *
-     * @param program the annotated main class
+     * @param mainClass the annotated main class
      * @param name the service's name in {@code config/services.txt}, which defines its ports
      */
-    public static SpringApplicationBuilder of(Class<?> program, String name) {
+    public static SpringApplicationBuilder of(Class<?> mainClass, String name) {
         AionService service = AionService.named(name);
         // These defaults are not in application.properties, because two such files on one class path hide each other.
-        return new SpringApplicationBuilder(program)
+        return new SpringApplicationBuilder(mainClass)
                 .initializers(BootConnections::apply)
                 .properties(
                         "spring.application.name=" + name,
@@ -44,17 +44,17 @@ public final class ServiceProgram {
                         "info.version=" + AionVersion.current(),
                         "management.endpoint.health.probes.enabled=true",
                         "management.endpoint.health.group.startup.include=readinessState",
-                        readiness(List.of(service)));
+                        readinessProperty(List.of(service)));
     }
 
     /**
      * Returns the property that adds the services' health indicators to the readiness group. An indicator's name is the
      * service's name in camel case, as in the bean {@code statusKanbanHealthIndicator}.
      */
-    public static String readiness(Collection<AionService> services) {
+    public static String readinessProperty(Collection<AionService> services) {
         return "management.endpoint.health.group.readiness.include=readinessState,"
                 + services.stream()
-                        .map(service -> DASH.matcher(service.name())
+                        .map(service -> DASH_AND_LETTER.matcher(service.name())
                                 .replaceAll(dash -> dash.group(1).toUpperCase(Locale.ROOT)))
                         .collect(Collectors.joining(","));
     }

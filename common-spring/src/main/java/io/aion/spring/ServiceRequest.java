@@ -32,7 +32,7 @@ public final class ServiceRequest {
     private Duration connectTimeout;
     private Duration readTimeout;
     private byte[] body = {};
-    private @Nullable SSLSocketFactory tls;
+    private @Nullable SSLSocketFactory sslSocketFactory;
 
     /**
      * Prepares a request.
@@ -57,7 +57,7 @@ public final class ServiceRequest {
 
     /** Adds the API token, which modifying requests need. Also names AION as the client, unless a client is set. */
     public ServiceRequest token(ApiToken token) {
-        headers.putIfAbsent(CallerHeaders.CLIENT, CallerHeaders.AION);
+        headers.putIfAbsent(CallerHeaders.CLIENT, CallerHeaders.AION_CLIENT);
         return header("Authorization", token.authorization());
     }
 
@@ -74,8 +74,8 @@ public final class ServiceRequest {
     }
 
     /** Sets the socket factory, for an HTTPS server whose certificate authority the JDK does not know. */
-    public ServiceRequest tls(SSLSocketFactory sockets) {
-        tls = sockets;
+    public ServiceRequest tls(SSLSocketFactory socketFactory) {
+        sslSocketFactory = socketFactory;
         return this;
     }
 
@@ -99,28 +99,28 @@ public final class ServiceRequest {
      * @throws IOException if the service is unreachable
      * @throws IllegalArgumentException if the method, the URL or a header is invalid
      */
-    public ServiceAnswer send() throws IOException {
+    public ServiceResponse send() throws IOException {
         HttpURLConnection connection = open();
         // Enforce the timeout with a timer, because a socket has one timeout for all reads and none for writes. The
         // future completes with true if the request ends first, and with false if the timer does.
-        CompletableFuture<Boolean> inTime =
+        CompletableFuture<Boolean> endedInTime =
                 new CompletableFuture<Boolean>().completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
-        var _ = inTime.thenAccept(answered -> {
-            if (!answered) {
+        var _ = endedInTime.thenAccept(isInTime -> {
+            if (!isInTime) {
                 Thread.startVirtualThread(connection::disconnect);
             }
         });
         try {
             writeBody(connection);
             int status = connection.getResponseCode();
-            if (!inTime.complete(true)) {
+            if (!endedInTime.complete(true)) {
                 throw new SocketTimeoutException();
             }
-            return new ServiceAnswer(connection, status);
+            return new ServiceResponse(connection, status);
         } catch (IOException | RuntimeException e) {
-            inTime.complete(true);
+            endedInTime.complete(true);
             connection.disconnect();
-            if (!inTime.join()) {
+            if (!endedInTime.join()) {
                 throw new SocketTimeoutException("no answer within " + timeout.toSeconds() + " s");
             }
             throw e;
@@ -135,12 +135,12 @@ public final class ServiceRequest {
         } catch (ProtocolException e) {
             throw new IllegalArgumentException("no call of AION has the method " + method, e);
         }
-        if (tls != null && connection instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(tls);
+        if (sslSocketFactory != null && connection instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(sslSocketFactory);
         }
         connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(millis(connectTimeout));
-        connection.setReadTimeout(millis(readTimeout));
+        connection.setConnectTimeout(toTimeoutMillis(connectTimeout));
+        connection.setReadTimeout(toTimeoutMillis(readTimeout));
         headers.forEach(connection::setRequestProperty);
         return connection;
     }
@@ -158,7 +158,7 @@ public final class ServiceRequest {
     }
 
     /** Converts a timeout to at least 1 ms, because 0 would mean no timeout. */
-    private static int millis(Duration limit) {
+    private static int toTimeoutMillis(Duration limit) {
         return Math.clamp(limit.toMillis(), 1, Integer.MAX_VALUE);
     }
 }

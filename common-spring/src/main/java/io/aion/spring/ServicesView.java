@@ -24,30 +24,30 @@ import org.slf4j.LoggerFactory;
 public final class ServicesView {
 
     /** The file name of a revision: a timestamp and the start of its hash. Names sort chronologically. */
-    public static final Pattern REVISION = Pattern.compile("(\\d{8}T\\d{9}Z)-([0-9a-f]{12})\\.yml");
+    public static final Pattern REVISION_NAME = Pattern.compile("(\\d{8}T\\d{9}Z)-([0-9a-f]{12})\\.yml");
 
     /** The suffix of the file that holds this device's part of a multi-device revision. */
-    public static final String OWN_PART = ".part";
+    public static final String OWN_PART_SUFFIX = ".part";
 
     /**
      * The suffix of a file that marks a revision as pending. Such a revision changes a route, and takes effect only
      * when the old route is empty.
      */
-    public static final String PENDING = ".waits";
+    public static final String PENDING_SUFFIX = ".waits";
 
     private static final Logger LOG = LoggerFactory.getLogger(ServicesView.class);
-    private static final FileTime NEVER = FileTime.fromMillis(0);
+    private static final FileTime NEVER_READ = FileTime.fromMillis(0);
     /** Equals the service broker's size limit. */
     private static final long MAX_BYTES = 1024 * 1024;
 
     private final Path servicesFile;
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
-    private Path path;
-    private FileTime lastModified = NEVER;
+    private Path loadedPath;
+    private FileTime lastModified = NEVER_READ;
     private volatile ServicesFile current = ServicesFile.empty();
     private volatile String revision = "";
     private volatile boolean loaded;
-    private volatile long checkedAt = System.nanoTime();
+    private volatile long lastCheckNanos = System.nanoTime();
 
     /**
      * Creates an empty view. Call {@link #reload} to load it. The view reads the revision in effect, or the given file
@@ -56,7 +56,7 @@ public final class ServicesView {
      */
     public ServicesView(Path servicesFile) {
         this.servicesFile = servicesFile;
-        this.path = servicesFile;
+        this.loadedPath = servicesFile;
     }
 
     /** Returns the last valid file, or an empty file until there is one. */
@@ -66,7 +66,7 @@ public final class ServicesView {
 
     /** Returns the last valid file, and reloads it first if the last check is too old, for example after a stall. */
     public ServicesFile current(Duration maxAge) {
-        if (System.nanoTime() - checkedAt > maxAge.toNanos()) {
+        if (System.nanoTime() - lastCheckNanos > maxAge.toNanos()) {
             reload();
         }
         return current;
@@ -94,57 +94,57 @@ public final class ServicesView {
     /** Reloads the file if it has changed. The check is cheap. */
     public synchronized void reload() {
         try {
-            Path newest = newest();
-            FileTime changed = Files.getLastModifiedTime(newest);
-            if (newest.equals(path) && changed.equals(lastModified)) {
+            Path latestPath = pathInEffect();
+            FileTime modifiedAt = Files.getLastModifiedTime(latestPath);
+            if (latestPath.equals(loadedPath) && modifiedAt.equals(lastModified)) {
                 return;
             }
-            path = newest;
-            read();
-            lastModified = changed;
+            loadedPath = latestPath;
+            load();
+            lastModified = modifiedAt;
         } catch (IOException e) {
             // The file does not exist yet or is being replaced. The next call retries.
-            LOG.debug("{} can't be read now: {}", path, e.toString());
+            LOG.debug("{} can't be read now: {}", loadedPath, e.toString());
         } finally {
-            checkedAt = System.nanoTime();
+            lastCheckNanos = System.nanoTime();
         }
     }
 
     /** Returns whether a newer revision is pending. This reads the folder. */
     public boolean hasPending() {
-        return RevisionHistory.names(revisions())
+        return RevisionHistory.revisionNames(revisionsFolder())
                 .max(Comparator.naturalOrder())
-                .filter(name -> RevisionHistory.isPending(revisions(), name))
+                .filter(name -> RevisionHistory.isPending(revisionsFolder(), name))
                 .isPresent();
     }
 
     /** Returns the folder of the revisions. */
-    public Path revisions() {
+    public Path revisionsFolder() {
         return servicesFile.resolveSibling("revisions");
     }
 
-    private Path newest() {
-        return RevisionHistory.inEffect(revisions())
-                .map(name -> RevisionHistory.ownPart(revisions(), name))
+    private Path pathInEffect() {
+        return RevisionHistory.nameInEffect(revisionsFolder())
+                .map(name -> RevisionHistory.ownPartFile(revisionsFolder(), name))
                 .orElse(servicesFile);
     }
 
-    private void read() throws IOException {
-        if (Files.size(path) > MAX_BYTES) {
-            LOG.warn("{} is larger than {} bytes; the last valid one stays in effect", path, MAX_BYTES);
+    private void load() throws IOException {
+        if (Files.size(loadedPath) > MAX_BYTES) {
+            LOG.warn("{} is larger than {} bytes; the last valid one stays in effect", loadedPath, MAX_BYTES);
             return;
         }
         ParsedServices parsed = ServicesParser.parseAccepted(
-                Files.readAllBytes(path), path.getFileName().toString());
+                Files.readAllBytes(loadedPath), loadedPath.getFileName().toString());
         if (parsed.file().isEmpty()) {
             LOG.warn(
                     "{} has {} faults; the last valid one stays in effect",
-                    path,
+                    loadedPath,
                     parsed.faults().size());
             return;
         }
         current = parsed.file().get();
-        revision = path.getFileName().toString().replace(OWN_PART, "");
+        revision = loadedPath.getFileName().toString().replace(OWN_PART_SUFFIX, "");
         loaded = true;
         listeners.forEach(listener -> listener.accept(current));
     }

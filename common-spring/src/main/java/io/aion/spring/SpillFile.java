@@ -30,7 +30,7 @@ public final class SpillFile {
         }
 
         /** Returns the spills that have not ended. */
-        public List<Spill> open() {
+        public List<Spill> activeSpills() {
             return spills.stream().filter(spill -> spill.ended() == null).toList();
         }
     }
@@ -56,7 +56,7 @@ public final class SpillFile {
             @Nullable Dropped dropped,
             @Nullable Instant ended) {
         /** Returns the total number of kanban. */
-        public long kanban() {
+        public long totalKanban() {
             return packed + intake;
         }
     }

@@ -14,13 +14,13 @@ public final class TimeParameter {
     public static final String FORMATS = "a time such as 2026-01-31T10:20:30Z (with a + of an offset written %2B),"
             + " or so long ago as 90s, 15m, 2h or 7d";
 
-    private static final Pattern AGO = Pattern.compile("(\\d{1,9})(s|m|h|d)");
+    private static final Pattern RELATIVE_TIME = Pattern.compile("(\\d{1,9})(s|m|h|d)");
 
     private TimeParameter() {}
 
     /** Parses a value, or returns empty if it is invalid. */
-    public static Optional<Instant> read(String value, Instant now) {
-        if (AGO.matcher(value).matches()) {
+    public static Optional<Instant> parse(String value, Instant now) {
+        if (RELATIVE_TIME.matcher(value).matches()) {
             return Optional.of(now.minus(TimeSpans.parse(value)));
         }
         try {
@@ -31,9 +31,9 @@ public final class TimeParameter {
     }
 
     /** Parses a value, and rejects the request if it is invalid. */
-    public static Instant require(String name, String value, Instant now) {
-        return read(value, now)
+    public static Instant parseOrReject(String parameterName, String value, Instant now) {
+        return parse(value, now)
                 .orElseThrow(
-                        () -> ProblemException.badRequest(name + " must be " + FORMATS + "; not \"" + value + "\""));
+                        () -> ProblemException.badRequest(parameterName + " must be " + FORMATS + "; not \"" + value + "\""));
     }
 }

@@ -14,19 +14,19 @@ public final class TroubleReader {
     /** Exceeds the 5 s for which a health check waits for a service. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-    private final Supplier<Optional<URI>> address;
-    private volatile List<DeviceTrouble> last = List.of();
+    private final Supplier<Optional<URI>> baseUrl;
+    private volatile List<DeviceTrouble> lastAlerts = List.of();
 
     private record Answer(List<DeviceTrouble> troubles) {}
 
     /**
      * Creates a reader.
      *
-     * @param address provides the base URL of {@code /api/health}; the URL is empty during startup, when no alerts are
+     * @param baseUrl provides the base URL of {@code /api/health}; the URL is empty during startup, when no alerts are
      *     fetched
      */
-    public TroubleReader(Supplier<Optional<URI>> address) {
-        this.address = address;
+    public TroubleReader(Supplier<Optional<URI>> baseUrl) {
+        this.baseUrl = baseUrl;
     }
 
     /**
@@ -34,14 +34,14 @@ public final class TroubleReader {
      * returns an alert for that, followed by the previous alerts.
      */
     public List<DeviceTrouble> read() {
-        if (address.get().orElse(null) instanceof URI uri) {
-            try (ServiceAnswer answer = new ServiceRequest("GET", uri + "/api/health?readDead=false", TIMEOUT).send()) {
-                last = answer.orThrow().json(Answer.class).troubles();
+        if (baseUrl.get().orElse(null) instanceof URI uri) {
+            try (ServiceResponse response = new ServiceRequest("GET", uri + "/api/health?readDead=false", TIMEOUT).send()) {
+                lastAlerts = response.orThrow().readJson(Answer.class).troubles();
             } catch (IOException e) {
-                DeviceTrouble alert = PipelineTrouble.UNKNOWN.about("send-anything", String.valueOf(e.getMessage()));
-                return Stream.concat(Stream.of(alert), last.stream()).toList();
+                DeviceTrouble alert = PipelineTrouble.UNKNOWN.createAlert("send-anything", String.valueOf(e.getMessage()));
+                return Stream.concat(Stream.of(alert), lastAlerts.stream()).toList();
             }
         }
-        return last;
+        return lastAlerts;
     }
 }

@@ -53,9 +53,9 @@ public record WorkerHealth(
         if (troubles.isEmpty() && !trouble.isEmpty()) {
             // The field 'trouble' reports dead letters as "gives-up", whereas a list of alerts uses the code "dead".
             return List.of(
-                    PipelineTrouble.ofCode(trouble.replace("gives-up", "dead")).about(service, reason));
+                    PipelineTrouble.ofCode(trouble.replace("gives-up", "dead")).createAlert(service, reason));
         }
-        return troubles.stream().filter(one -> one.worker().isEmpty()).toList();
+        return troubles.stream().filter(alert -> alert.worker().isEmpty()).toList();
     }
 
     /**

@@ -69,11 +69,11 @@ public record WorkerReport(
          * Returns an error message if the worker has failed to switch to the AION version that the part selects. A part
          * without a version selects the installed package, whose ID is {@code installed}.
          */
-        public Optional<String> upgradeFault(ServicesFile part) {
+        public Optional<String> upgradeError(ServicesFile part) {
             return Optional.ofNullable(failedUpgrade)
-                    .filter(failed -> part.releaseId().orElse("installed").equals(failed.id()))
-                    .map(failed -> "can't run the AION in "
-                            + (part.releaseId().isEmpty() ? "its package" : part.aionArchives()) + ": " + failed.reason());
+                    .filter(failure -> part.releaseId().orElse("installed").equals(failure.id()))
+                    .map(failure -> "can't run the AION in "
+                            + (part.releaseId().isEmpty() ? "its package" : part.aionArchives()) + ": " + failure.reason());
         }
     }
 

@@ -18,15 +18,15 @@ class GzippedBodyTest {
                 .mapToObj(i -> new Trail("r" + i, "f", List.of("k" + i), "rule", 1, 9, 7, 8, ""))
                 .toList();
 
-        LogEntry entry = GzippedBody.unpack(receipt(GzippedBody.pack(Receipt.write(handled))));
+        LogEntry entry = GzippedBody.decompress(receipt(GzippedBody.compress(Receipt.write(handled))));
 
         assertThat(entry.receipt()).isEqualTo(handled).isSameAs(entry.receipt());
     }
 
     @Test
     void aDamagedOrHugeBodyStaysAsItIs() {
-        for (byte[] body : List.of(new byte[] {1, 2, 3}, GzippedBody.pack(new byte[2 << 20]))) {
-            assertThat(GzippedBody.unpack(receipt(body)).body()).isEqualTo(body);
+        for (byte[] body : List.of(new byte[] {1, 2, 3}, GzippedBody.compress(new byte[2 << 20]))) {
+            assertThat(GzippedBody.decompress(receipt(body)).body()).isEqualTo(body);
         }
     }
 
@@ -34,7 +34,7 @@ class GzippedBodyTest {
         return new LogEntry(
                 0,
                 0,
-                TrailHeaders.toProperties("rule", 1, 9, Receipt.CONTENT_TYPE + GzippedBody.SUFFIX),
+                TrailHeaders.toProperties("rule", 1, 9, Receipt.CONTENT_TYPE + GzippedBody.CONTENT_TYPE_SUFFIX),
                 Names.afterExchange("rule"),
                 Names.receiptKey(1),
                 body);

@@ -83,7 +83,7 @@ class InMemoryTest {
             client.send(numbered(301));
         }
         List<GetResponse> sent = drain(302);
-        List<LogEntry> logged = read(new Start.Oldest(), 302);
+        List<LogEntry> logged = read(new LogStart.Oldest(), 302);
 
         assertThat(sent.stream().map(message -> number(message.getBody())))
                 .isEqualTo(LongStream.range(0, 302).boxed().toList());
@@ -104,12 +104,12 @@ class InMemoryTest {
                 client.send(numbered(i));
             }
         }
-        Position last = Position.of(read(new Start.Oldest(), 50).getLast());
+        LogPosition last = LogPosition.of(read(new LogStart.Oldest(), 50).getLast());
         try (MicroserviceClient client = client()) {
             client.send(numbered(50).withConnectionKey("alert"));
         }
 
-        assertThat(read(new Start.After(last, new Start.Oldest()), 1))
+        assertThat(read(new LogStart.After(last, new LogStart.Oldest()), 1))
                 .extracting(LogEntry::routingKey)
                 .containsExactly("alert.1");
         assertThat(drain(51).getLast().getProps().getDeliveryMode()).isEqualTo(2);
@@ -126,7 +126,7 @@ class InMemoryTest {
             bindLog();
             soon().until(() -> client.received().orElseThrow().handled() == 1);
         }
-        assertThat(read(new Start.Oldest(), 1)).hasSize(1);
+        assertThat(read(new LogStart.Oldest(), 1)).hasSize(1);
     }
 
     @Test
@@ -136,7 +136,7 @@ class InMemoryTest {
                 List.of("", "{}\n{}\n", "{\"key\":\"a.1\",\"id\":\"x\"}\n{}", "{\"key\":\"a.1\",\"id\":\"x\"}\n{}\n")) {
             channel.basicPublish("after.b", Names.batchKey(1), null, body.getBytes(UTF_8));
         }
-        assertThat(read(new Start.Oldest(), 4))
+        assertThat(read(new LogStart.Oldest(), 4))
                 .extracting(LogEntry::routingKey)
                 .containsExactly("kanban.batch.1", "kanban.batch.1", "kanban.batch.1", "a.1");
     }
@@ -158,7 +158,7 @@ class InMemoryTest {
         return MicroserviceClient.connect(InstanceEnvironment.of(variables), SenderSettings.DEFAULT, CLOCK);
     }
 
-    private List<LogEntry> read(Start start, int count) throws Exception {
+    private List<LogEntry> read(LogStart start, int count) throws Exception {
         List<LogEntry> entries = new ArrayList<>();
         try (LogReader reader = new LogReader(new BrokerAddress(host.amqp()), "test", READING);
                 LogSubscription log = reader.open(start)) {

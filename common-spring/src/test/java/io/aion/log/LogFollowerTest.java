@@ -31,7 +31,7 @@ class LogFollowerTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Clock CLOCK = Clock.systemUTC();
-    private static final Start OLDEST = new Start.Oldest();
+    private static final LogStart OLDEST = new LogStart.Oldest();
     private static final LogReaderSettings SETTINGS = settings(SOON);
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
@@ -58,8 +58,8 @@ class LogFollowerTest {
         await().until(() -> CLOCK.instant().isAfter(moment));
         publish(5, 10);
         try (Noted all = follow(OLDEST);
-                Noted since = follow(new Start.Since(moment));
-                Noted now = follow(new Start.Now())) {
+                Noted since = follow(new LogStart.Since(moment));
+                Noted now = follow(new LogStart.Now())) {
             all.awaitIds(0, 10);
             since.awaitIds(5, 10);
             await().atMost(SOON).until(() -> now.follower.state() instanceof LogState.Reading);
@@ -192,11 +192,11 @@ class LogFollowerTest {
                 Duration.ofMillis(200));
     }
 
-    private Noted follow(Start first) {
+    private Noted follow(LogStart first) {
         return follow(first, SETTINGS);
     }
 
-    private Noted follow(Start first, LogReaderSettings settings) {
+    private Noted follow(LogStart first, LogReaderSettings settings) {
         Noted noted = new Noted(first, new LogReader(new BrokerAddress(host.amqp()), "test", settings));
         noted.follower.start();
         return noted;
@@ -211,18 +211,18 @@ class LogFollowerTest {
         volatile boolean madeAnew;
         volatile boolean idle;
         volatile boolean fullHeap;
-        private final Start first;
+        private final LogStart first;
         private final List<String> ids = new CopyOnWriteArrayList<>();
-        private @Nullable Position last;
+        private @Nullable LogPosition last;
 
-        Noted(Start first, LogReader reader) {
+        Noted(LogStart first, LogReader reader) {
             this.first = first;
             follower = new LogFollower(reader, this, CLOCK);
         }
 
         @Override
-        public Start startPoint() {
-            return last == null ? first : new Start.After(last, first);
+        public LogStart startPoint() {
+            return last == null ? first : new LogStart.After(last, first);
         }
 
         @Override
@@ -236,7 +236,7 @@ class LogFollowerTest {
             }
             idle = false;
             entries.forEach(entry -> ids.add(entry.id()));
-            last = Position.of(entries.getLast());
+            last = LogPosition.of(entries.getLast());
         }
 
         @Override

@@ -31,19 +31,19 @@ class LogTailTest {
 
     @Test
     void onlyARecentEntryOfTheSameStreamCanBeJoined() {
-        int end = LogTail.RECENT_ENTRIES + 1;
+        int end = LogTail.MAX_RECENT_ENTRIES + 1;
         append(0, end, 1);
         assertThat(tail.join(position(1), SETTINGS)).isNotNull();
         assertThat(tail.join(position(0), SETTINGS)).as("too old").isNull();
         assertThat(tail.join(position(end), SETTINGS)).as("not read yet").isNull();
-        assertThat(tail.join(new Position(1, "other"), SETTINGS))
+        assertThat(tail.join(new LogPosition(1, "other"), SETTINGS))
                 .as("of an earlier stream")
                 .isNull();
     }
 
     @Test
     void entriesAreKeptOnlyWhileAFollowerTriesToJoin() throws Exception {
-        long end = LogTail.BACKLOG_ENTRIES + 1;
+        long end = LogTail.MAX_BACKLOG_ENTRIES + 1;
         append(0, end, 1);
         assertThat(tail.join(position(end - 2), SETTINGS)).isNull();
 
@@ -56,9 +56,9 @@ class LogTailTest {
     void aListenerWithTooManyEntriesIsDetached() throws Exception {
         append(0, 1, 1);
         TailListener slow = join(0);
-        append(1, 1 + LogTail.BACKLOG_ENTRIES, 1);
+        append(1, 1 + LogTail.MAX_BACKLOG_ENTRIES, 1);
         assertThat(next(slow)).containsExactly(1L, 2L, 3L);
-        append(1 + LogTail.BACKLOG_ENTRIES, 5 + LogTail.BACKLOG_ENTRIES, 1);
+        append(1 + LogTail.MAX_BACKLOG_ENTRIES, 5 + LogTail.MAX_BACKLOG_ENTRIES, 1);
         assertThat(slow.next(NONE)).isNull();
     }
 
@@ -68,7 +68,7 @@ class LogTailTest {
         TailListener slow = join(0);
         TailListener fast = join(0);
         for (long offset = 1; offset <= 5; offset++) {
-            append(offset, offset + 1, (int) LogTail.BACKLOG_BYTES / 4);
+            append(offset, offset + 1, (int) LogTail.MAX_BACKLOG_BYTES / 4);
             assertThat(next(fast)).containsExactly(offset);
         }
         assertThat(slow.next(NONE)).isNull();
@@ -103,8 +103,8 @@ class LogTailTest {
         return requireNonNull(tail.join(position(offset), SETTINGS));
     }
 
-    private static Position position(long offset) {
-        return new Position(offset, "k" + offset);
+    private static LogPosition position(long offset) {
+        return new LogPosition(offset, "k" + offset);
     }
 
     private static List<Long> next(TailListener listener) throws Exception {

@@ -73,7 +73,7 @@ class SharedLogTest {
     void aBlockedFollowerHoldsUpNobodyAndMissesNothing() throws Exception {
         int opened = second.opened;
         second.running.acquire();
-        publish((int) (LogTail.BACKLOG_BYTES >> 20) + 4, 1 << 20);
+        publish((int) (LogTail.MAX_BACKLOG_BYTES >> 20) + 4, 1 << 20);
         first.awaitAll();
         second.running.release();
         awaitSharing();
@@ -212,14 +212,14 @@ class SharedLogTest {
         volatile int opened;
 
         Collecting(String name) {
-            reader = shared.reader(name, SETTINGS);
+            reader = shared.createReader(name, SETTINGS);
             follower = new LogFollower(reader, this, CLOCK);
         }
 
         @Override
-        public Start startPoint() {
-            Start oldest = new Start.Oldest();
-            return entries.isEmpty() ? oldest : new Start.After(Position.of(entries.getLast()), oldest);
+        public LogStart startPoint() {
+            LogStart oldest = new LogStart.Oldest();
+            return entries.isEmpty() ? oldest : new LogStart.After(LogPosition.of(entries.getLast()), oldest);
         }
 
         @Override

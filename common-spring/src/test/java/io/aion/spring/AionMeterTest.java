@@ -38,7 +38,7 @@ class AionMeterTest {
                 case TIMER -> Meter.Type.TIMER;
                 case SUMMARY -> Meter.Type.DISTRIBUTION_SUMMARY;
             };
-            String name = naming.name(meter.id(), type, meter.unit().isEmpty() ? null : meter.unit());
+            String name = naming.name(meter.meterName(), type, meter.unit().isEmpty() ? null : meter.unit());
             boolean measured = meter.kind() == Kind.TIMER || meter.kind() == Kind.SUMMARY;
             boolean counted = meter.kind() == Kind.COUNTER && !name.endsWith("_total");
             table.append("| `%s%s` | %s | %s | %s |%n"
@@ -69,8 +69,8 @@ class AionMeterTest {
 
     @Test
     void namesAreToldApart() {
-        assertThat(AionMeter.values()).extracting(AionMeter::id).doesNotHaveDuplicates();
-        assertThat(AionMeter.values()).allMatch(meter -> meter.id().startsWith("aion."));
+        assertThat(AionMeter.values()).extracting(AionMeter::meterName).doesNotHaveDuplicates();
+        assertThat(AionMeter.values()).allMatch(meter -> meter.meterName().startsWith("aion."));
     }
 
     @Test

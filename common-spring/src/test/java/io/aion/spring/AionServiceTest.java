@@ -14,7 +14,7 @@ class AionServiceTest {
 
     @Test
     void aLineIsAService() {
-        assertThat(AionService.read(LINE))
+        assertThat(AionService.parseLine(LINE))
                 .isEqualTo(new AionService(
                         "a-b",
                         "aion-ab",
@@ -23,7 +23,7 @@ class AionServiceTest {
                         Map.of("device", 11011, "logs", 24224),
                         "320Mi",
                         "io.aion.ab.AbConfiguration"));
-        assertThat(AionService.read(LINE.replace("device:11011,logs:24224", "-"))
+        assertThat(AionService.parseLine(LINE.replace("device:11011,logs:24224", "-"))
                         .further())
                 .isEmpty();
     }
@@ -31,7 +31,7 @@ class AionServiceTest {
     @Test
     void aWrongLineIsShown() {
         for (String wrong : List.of("a-b aion-ab 11083", LINE.replace("11093", "here"), LINE + " more")) {
-            assertThatThrownBy(() -> AionService.read(wrong))
+            assertThatThrownBy(() -> AionService.parseLine(wrong))
                     .hasMessageContaining("config/services.txt")
                     .hasMessageContaining(wrong);
         }
@@ -40,7 +40,7 @@ class AionServiceTest {
 
     @Test
     void aProcessIsReadyWhenItsServicesAre() {
-        assertThat(ServiceProgram.readiness(List.of(AionService.read(LINE), AionService.named("status-kanban"))))
+        assertThat(ServiceProgram.readinessProperty(List.of(AionService.parseLine(LINE), AionService.named("status-kanban"))))
                 .endsWith("=readinessState,aB,statusKanban");
     }
 }

@@ -26,7 +26,7 @@ class ApiGuardTest {
     void guard() {
         home = new AionHome(folder);
         guard = new ApiGuard(
-                ApiToken.of(home),
+                ApiToken.readOrCreate(home),
                 new AionProperties.Api(List.of("device.example", "Edge-1.Example"), 10),
                 List.of(new OpenPath("/open/"), new OpenPath("/api/one")));
     }
@@ -113,11 +113,11 @@ class ApiGuardTest {
 
     @Test
     void theTokenIsForItsOwnerOnlyAndStays() throws Exception {
-        String first = Files.readString(home.token());
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.token())))
+        String first = Files.readString(home.tokenFile());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.tokenFile())))
                 .isEqualTo("rw-------");
-        assertThat(ApiToken.of(home).matches(first.strip())).isTrue();
-        assertThat(Files.readString(home.token())).isEqualTo(first);
+        assertThat(ApiToken.readOrCreate(home).matches(first.strip())).isTrue();
+        assertThat(Files.readString(home.tokenFile())).isEqualTo(first);
     }
 
     private static MockHttpServletRequest at(String path, String host) {
@@ -129,7 +129,7 @@ class ApiGuardTest {
     private MockHttpServletRequest withToken() throws Exception {
         MockHttpServletRequest request = request("PUT", "localhost");
         request.addHeader(
-                "Authorization", "Bearer " + Files.readString(home.token()).strip());
+                "Authorization", "Bearer " + Files.readString(home.tokenFile()).strip());
         return request;
     }
 

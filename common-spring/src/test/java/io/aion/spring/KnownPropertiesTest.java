@@ -43,7 +43,7 @@ class KnownPropertiesTest {
                 "AION_SERVICE_BROKER_NONSENSE",
                 "AION_HOMME",
                 "PATH");
-        assertThat(KnownProperties.variableFaults(variables, known))
+        assertThat(KnownProperties.variableErrors(variables, known))
                 .containsExactly(
                         "AION_STATUS_KANBAN_GRPC_PROT (environment): did you mean AION_STATUS_KANBAN_GRPC_PORT?");
     }

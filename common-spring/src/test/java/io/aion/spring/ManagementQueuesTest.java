@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.sun.net.httpserver.HttpServer;
 import io.aion.messaging.BrokerAddress;
-import io.aion.spring.ManagementQueues.Queue;
+import io.aion.spring.ManagementQueues.QueueStats;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Answers as RabbitMQ gives them; the tests of the services that use it ask a real one. */
 class ManagementQueuesTest {
 
-    private static Map<String, Queue> read(String answer) throws IOException {
+    private static Map<String, QueueStats> read(String answer) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             boolean right = exchange.getRequestURI().getRawPath().equals("/api/queues/a%2Fb%20c");
@@ -43,7 +43,7 @@ class ManagementQueuesTest {
               "message_stats": {"ack": 10, "get_no_ack": 1}},
              {"name": "new", "arguments": {}}]"""))
                 .isEqualTo(
-                        Map.of("full", new Queue(true, 3, 2, 11, true, 0), "new", new Queue(false, 0, 0, 0, false, 0)));
+                        Map.of("full", new QueueStats(true, 3, 2, 11, true, 0), "new", new QueueStats(false, 0, 0, 0, false, 0)));
     }
 
     @Test

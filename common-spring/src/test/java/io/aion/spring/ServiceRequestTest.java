@@ -41,7 +41,7 @@ class ServiceRequestTest {
         String url = serve(exchange -> answer(exchange, calls.get() == 1 ? 409 : 401, "{\"detail\":\"not now\"}"));
 
         for (String reason : List.of("not now", "AION_HOME/token")) {
-            try (ServiceAnswer answer =
+            try (ServiceResponse answer =
                     new ServiceRequest("PUT", url, PATIENT).json(List.of(1)).send()) {
                 assertThatThrownBy(answer::orThrow).hasMessageEndingWith(reason);
             }
@@ -55,7 +55,7 @@ class ServiceRequestTest {
             answer(exchange, 302, "moved");
         });
 
-        try (ServiceAnswer answer = new ServiceRequest("GET", url, PATIENT).send()) {
+        try (ServiceResponse answer = new ServiceRequest("GET", url, PATIENT).send()) {
             assertThat(answer.header("location")).contains("/elsewhere");
         }
         assertThat(calls).hasValue(1);

@@ -92,7 +92,7 @@ public class KanbanReplicatorConfiguration {
                 properties.longestPause());
         return new Replicator(
                 Names.LOG_STREAM,
-                readers.reader("kanban-replicator", settings),
+                readers.createReader("kanban-replicator", settings),
                 store,
                 new ReplicatorProgress(registry),
                 spans::offer,

@@ -5,8 +5,8 @@ import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
 import io.aion.log.LogReader;
 import io.aion.log.LogState;
-import io.aion.log.Position;
-import io.aion.log.Start;
+import io.aion.log.LogPosition;
+import io.aion.log.LogStart;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.query.LogLag;
@@ -90,12 +90,12 @@ public final class Replicator implements AutoCloseable {
     private final class StoreHandler implements LogHandler {
 
         @Override
-        public Start startPoint() throws IOException {
+        public LogStart startPoint() throws IOException {
             try {
                 store.prepare();
                 flush();
-                Position last = store.position(stream);
-                return last == null ? new Start.Oldest() : new Start.After(last, new Start.Oldest());
+                LogPosition last = store.position(stream);
+                return last == null ? new LogStart.Oldest() : new LogStart.After(last, new LogStart.Oldest());
             } catch (DataAccessException e) {
                 throw storeFailure(e);
             }
@@ -110,7 +110,7 @@ public final class Replicator implements AutoCloseable {
         public void handle(List<LogEntry> batch) throws IOException {
             try {
                 boolean full = write(batch);
-                store.position(stream, Position.of(batch.getLast()));
+                store.position(stream, LogPosition.of(batch.getLast()));
                 if (flushAt == null) {
                     flushAt = System.nanoTime() + FLUSH_AFTER.toNanos();
                 }
@@ -142,7 +142,7 @@ public final class Replicator implements AutoCloseable {
         }
 
         @Override
-        public void stopped() {
+        public void onStopped() {
             try {
                 flush();
             } catch (DataAccessException e) {
@@ -183,7 +183,7 @@ public final class Replicator implements AutoCloseable {
         }
         if (documents.isEmpty()) {
             // The batch has only progress reports, which are not stored.
-            long sent = batch.getLast().sent();
+            long sent = batch.getLast().sentMicros();
             watermark.stored(sent > 0 ? sent : now, now);
             return false;
         }

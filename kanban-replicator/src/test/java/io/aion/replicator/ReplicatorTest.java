@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.AMQP;
 import io.aion.log.LogEntry;
 import io.aion.log.LogState;
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.AionMeter;
@@ -133,7 +133,7 @@ class ReplicatorTest {
     void aCrashBetweenTheBatchAndItsPositionChangesNothing() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 100);
-        Position early;
+        LogPosition early;
         try (Running running = start()) {
             awaitStored(running, 100);
             // Its end waits for the position, which is written after the kanban.

@@ -46,7 +46,7 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
     }
 
     long count(AionMeter counter) {
-        return (long) meters.get(counter.id()).counter().count();
+        return (long) meters.get(counter.meterName()).counter().count();
     }
 
     @Override

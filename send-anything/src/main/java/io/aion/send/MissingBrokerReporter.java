@@ -47,7 +47,7 @@ final class MissingBrokerReporter implements AutoCloseable {
             // The argument false skips reading the dead-letter queues.
             WorkerHealth current = health.current(false);
             List<DeviceTrouble> missing = current.troubles().stream()
-                    .filter(alert -> alert.isSilenceOf("service-broker"))
+                    .filter(alert -> alert.reportsUnresponsive("service-broker"))
                     .toList();
             plan.update(missing, current.uptimeMs(), events);
         } catch (RuntimeException e) {

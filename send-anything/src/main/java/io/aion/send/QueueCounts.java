@@ -1,7 +1,7 @@
 package io.aion.send;
 
 import io.aion.spring.ManagementQueues;
-import io.aion.spring.ManagementQueues.Queue;
+import io.aion.spring.ManagementQueues.QueueStats;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -17,7 +17,7 @@ final class QueueCounts {
     private static final Duration CACHE_TIME = Duration.ofSeconds(5);
 
     private final ManagementQueues management;
-    private Map<String, Queue> queues = Map.of();
+    private Map<String, QueueStats> queues = Map.of();
     private boolean known;
     /** The time of the last query. The initial value makes the first call query RabbitMQ. */
     private long refreshedAt = System.nanoTime() - CACHE_TIME.toNanos();
@@ -33,8 +33,8 @@ final class QueueCounts {
         }
         long sum = 0;
         for (String name : names) {
-            Queue queue = queues.get(name);
-            if (!known || (queue != null && !queue.counted())) {
+            QueueStats queue = queues.get(name);
+            if (!known || (queue != null && !queue.hasCounts())) {
                 return Optional.empty();
             }
             sum += queue == null ? 0 : queue.ready() + queue.unacknowledged();

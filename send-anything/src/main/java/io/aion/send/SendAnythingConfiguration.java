@@ -133,7 +133,7 @@ public class SendAnythingConfiguration {
                 sockets,
                 settings,
                 home.root(),
-                aion.redis().cache(),
+                aion.redis().cacheSettings(),
                 clock,
                 transfers,
                 device -> AionMeter.SENT_TO_DEVICE.counter(registry, device)::increment);

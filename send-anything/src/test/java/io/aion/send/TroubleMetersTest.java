@@ -16,9 +16,9 @@ class TroubleMetersTest {
     void eachOpenTroubleHasAGaugeUpToTheLimit() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         List<DeviceTrouble> troubles = new ArrayList<>(List.of(
-                PipelineTrouble.RESTARTED.about("", ""),
-                PipelineTrouble.CRASHING.about("camera", "exit 1").onWorker("hall"),
-                PipelineTrouble.FULL.about("cloud", "")));
+                PipelineTrouble.RESTARTED.createAlert("", ""),
+                PipelineTrouble.CRASHING.createAlert("camera", "exit 1").withWorker("hall"),
+                PipelineTrouble.FULL.createAlert("cloud", "")));
         TroubleMeters meters = new TroubleMeters(() -> troubles, Duration.ZERO, registry, 1);
         assertThat(registry.get("aion.troubles").gauge().value()).isNaN();
 

@@ -133,7 +133,7 @@ final class ClusterReporter implements AutoCloseable {
                 notifications.sendDue(
                         onCall,
                         troubles.stream()
-                                .filter(alert -> alert.isSilenceOf("send-anything"))
+                                .filter(alert -> alert.reportsUnresponsive("send-anything"))
                                 .toList(),
                         now);
             }
@@ -153,7 +153,7 @@ final class ClusterReporter implements AutoCloseable {
     private void noteRestarts() {
         kubernetes.livenessRestarts(clock.instant().minus(RESTART_WINDOW)).forEach((name, at) -> {
             String text = name + " failed its liveness probe, so Kubernetes restarted it at " + at + ".";
-            if (notices.all().stream().noneMatch(notice -> notice.text().equals(text))) {
+            if (notices.readAll().stream().noneMatch(notice -> notice.text().equals(text))) {
                 notices.write("restarted." + name, text);
             }
         });

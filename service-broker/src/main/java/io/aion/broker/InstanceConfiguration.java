@@ -276,7 +276,7 @@ class InstanceConfiguration {
                             QueueTroubles.fullDownstream(file.current(), queue, full));
                 },
                 place,
-                () -> ReadOnlyDisk.problem(home.root()),
+                () -> ReadOnlyDisk.findProblem(home.root()),
                 clock);
     }
 }

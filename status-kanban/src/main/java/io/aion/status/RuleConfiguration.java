@@ -48,7 +48,7 @@ class RuleConfiguration {
             LiveBoard board,
             Environment environment,
             Clock clock) {
-        CacheSettings cache = aion.redis().cache();
+        CacheSettings cache = aion.redis().cacheSettings();
         String folder = environment.getProperty("aion.service-broker.services-dir", "");
         RuleHost host = new RuleHost(
                 new RuleHost.Settings(

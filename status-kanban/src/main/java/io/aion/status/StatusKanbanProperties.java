@@ -1,6 +1,6 @@
 package io.aion.status;
 
-import io.aion.spring.SettingRules;
+import io.aion.spring.PropertyAssert;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -205,6 +205,6 @@ public record StatusKanbanProperties(
     }
 
     private static void positive(String name, long value) {
-        SettingRules.positive("aion.status-kanban." + name, value);
+        PropertyAssert.requirePositive("aion.status-kanban." + name, value);
     }
 }

@@ -33,11 +33,11 @@ class CacheMetersTest {
             answer = Optional.of(new CacheUse(1, 2, evicted, 0));
             meters.refresh();
         }
-        assertThat(registry.get(AionMeter.CACHE_EVICTED.id()).functionCounter().count())
+        assertThat(registry.get(AionMeter.CACHE_EVICTED.meterName()).functionCounter().count())
                 .isEqualTo(8 + 3);
     }
 
     private double gauge(AionMeter meter) {
-        return registry.get(meter.id()).gauge().value();
+        return registry.get(meter.meterName()).gauge().value();
     }
 }

@@ -60,7 +60,7 @@ class SnapshotsTest {
                         Instant.now().plusSeconds(60),
                         List.of(),
                         false);
-                Service.json(service.post(Wanted.RULES, JsonMapper.shared().writeValueAsString(person)));
+                Service.json(service.post(Wanted.RULE_STATES_PATH, JsonMapper.shared().writeValueAsString(person)));
 
                 assertThat(service.get(last).body())
                         .contains("\"order\":340123450000000017")

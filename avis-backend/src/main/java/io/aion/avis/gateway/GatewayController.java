@@ -3,7 +3,7 @@ package io.aion.avis.gateway;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.ProblemException;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import io.aion.spring.audit.AuditFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -79,7 +79,7 @@ public final class GatewayController {
         ServiceRequest upstreamRequest = buildRequest(
                 request, Objects.requireNonNull(settings.addresses().get(service)), path);
         activeRequests.register();
-        try (ServiceAnswer upstreamResponse = send(upstreamRequest, service, ApiGuard.isReading(request))) {
+        try (ServiceResponse upstreamResponse = send(upstreamRequest, service, ApiGuard.isReadOnly(request))) {
             // The target service writes the audit entry.
             AuditFilter.skip(request);
             response.setStatus(upstreamResponse.status());
@@ -106,7 +106,7 @@ public final class GatewayController {
         return upstreamRequest.header(CallerHeaders.ADDRESS, CallerHeaders.address(request));
     }
 
-    private ServiceAnswer send(ServiceRequest upstreamRequest, String service, boolean isReadOnly) {
+    private ServiceResponse send(ServiceRequest upstreamRequest, String service, boolean isReadOnly) {
         try {
             return upstreamRequest.send();
         } catch (IllegalArgumentException e) {

@@ -1,6 +1,6 @@
 package io.aion.avis.gateway;
 
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import java.util.Map;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
@@ -14,7 +14,7 @@ public final class OpenApiController {
 
     /** Returns the OpenAPI document of all services. */
     @GetMapping(path = "/api/openapi.json", produces = MediaType.APPLICATION_JSON_VALUE)
-    @Answers(Map.class)
+    @ResponseType(Map.class)
     public Resource document() {
         return new ClassPathResource("openapi.json", OpenApiController.class);
     }

@@ -5,10 +5,10 @@ import io.aion.avis.picks.state.PickChanges;
 import io.aion.avis.picks.state.PickChanges.InvalidPickChangeException;
 import io.aion.avis.picks.state.PickView;
 import io.aion.services.TimeSpans;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
 import io.aion.spring.TimeParameter;
-import io.aion.spring.Watchers;
+import io.aion.spring.EventSubscribers;
 import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -46,13 +46,13 @@ public final class PickController {
 
     private final Picker picker;
     private final Clock clock;
-    private final Watchers eventStreams;
+    private final EventSubscribers eventStreams;
 
     /** Creates the controller. Its event streams end when the application context closes. */
     public PickController(Picker picker, Clock clock, ConfigurableApplicationContext context) {
         this.picker = picker;
         this.clock = clock;
-        this.eventStreams = new Watchers("picks", context);
+        this.eventStreams = new EventSubscribers("picks", context);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class PickController {
     }
 
     private static long parseTime(String name, String value, Instant now, Instant fallback) {
-        return (value.isEmpty() ? fallback : TimeParameter.require(name, value, now)).toEpochMilli();
+        return (value.isEmpty() ? fallback : TimeParameter.parseOrReject(name, value, now)).toEpochMilli();
     }
 
     private void requireLoaded() {
@@ -186,7 +186,7 @@ public final class PickController {
 
     /** Sends an empty server-sent event when the list changes, at most once per second. */
     @GetMapping("/events")
-    @Answers(as = "text/event-stream")
+    @ResponseType(mediaType = "text/event-stream")
     void events(HttpServletResponse response) throws InterruptedException {
         eventStreams.serveChanges(
                 response, picker.version(), picker::version, (events, version) -> events.sendNamed("picks", CHANGE_EVENT_BODY));

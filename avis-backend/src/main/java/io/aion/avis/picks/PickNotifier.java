@@ -164,7 +164,7 @@ public final class PickNotifier implements AutoCloseable {
     }
 
     private String expandSecrets(String text) throws IOException {
-        return secrets.fill(text, new ArrayList<>());
+        return secrets.substitute(text, new ArrayList<>());
     }
 
     /** Sends one request, and returns the HTTP status. */
@@ -219,7 +219,7 @@ public final class PickNotifier implements AutoCloseable {
     /** Sends a kanban to the microservice's first instance, and returns the HTTP status. */
     private int sendKanban(String service, byte[] body) throws IOException, InterruptedException {
         URI address = serviceLocations.addressOf("status-kanban").orElseThrow(() -> new IOException("AION is still starting"));
-        String token = Files.readString(home.token()).strip();
+        String token = Files.readString(home.tokenFile()).strip();
         return NotificationRequest.post(
                 address + "/api/services/" + service + "/1/kanban", token, body, retryPolicy.attemptTimeout());
     }

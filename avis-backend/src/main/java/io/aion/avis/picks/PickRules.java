@@ -5,7 +5,7 @@ import io.aion.avis.picks.rules.PickRulesFile;
 import io.aion.services.Fault;
 import io.aion.spring.AionHome;
 import io.aion.spring.AtomicFile;
-import io.aion.spring.FollowedFile;
+import io.aion.spring.ReloadableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ public final class PickRules {
 
     private final Path configFolder;
     private final AtomicFile file;
-    private final FollowedFile<List<PickRule>> followedFile;
+    private final ReloadableFile<List<PickRule>> followedFile;
     private final Picker picker;
     private List<PickRule> activeRules = List.of();
 
@@ -40,16 +40,16 @@ public final class PickRules {
         this.configFolder = home.config();
         this.file = new AtomicFile(configFolder.resolve(PickRulesFile.FILE_NAME));
         this.picker = picker;
-        this.followedFile = new FollowedFile<>(
+        this.followedFile = new ReloadableFile<>(
                 home.config().resolve(PickRulesFile.FILE_NAME),
                 new AtomicFile(home.root().resolve("avis").resolve("rules.yml")),
                 PickRules::parse,
                 List.of());
     }
 
-    private static FollowedFile.Answer<List<PickRule>> parse(byte[] content) {
+    private static ReloadableFile.ParseResult<List<PickRule>> parse(byte[] content) {
         PickRulesFile.ParseResult parsed = PickRulesFile.parse(content);
-        return new FollowedFile.Answer<>(parsed.rules(), parsed.faults());
+        return new ReloadableFile.ParseResult<>(parsed.rules(), parsed.faults());
     }
 
     /**
@@ -80,7 +80,7 @@ public final class PickRules {
                     "the rules need too much time: " + picker.skippedLineCount()
                             + " lines were not compared (say with 'from' whose lines a rule is for)"));
         }
-        return new Content(new String(followedFile.content(), StandardCharsets.UTF_8), faults);
+        return new Content(new String(followedFile.readContent(), StandardCharsets.UTF_8), faults);
     }
 
     /**

@@ -58,7 +58,7 @@ final class PickStore {
     private final MongoOperations mongo;
 
     PickStore(LogStore logs) {
-        mongo = logs.database().durable();
+        mongo = logs.database().durableTemplate();
     }
 
     /**

@@ -43,7 +43,7 @@ class SecurityConfiguration {
                         .requireCsrfProtectionMatcher(SecurityConfiguration::needsCsrf))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(SecurityConfiguration::isSessionEndpoint)
                         .permitAll()
-                        .requestMatchers(ApiGuard::isReading)
+                        .requestMatchers(ApiGuard::isReadOnly)
                         .hasAnyRole(Role.VIEWER.name(), Role.OPERATOR.name())
                         .anyRequest()
                         .hasRole(Role.OPERATOR.name()))
@@ -88,7 +88,7 @@ class SecurityConfiguration {
      * session.
      */
     private static boolean needsCsrf(HttpServletRequest request) {
-        return !ApiGuard.isReading(request)
+        return !ApiGuard.isReadOnly(request)
                 && SessionAuthentication.currentSession().isPresent()
                 && !(isSessionEndpoint(request) && request.getMethod().equals("POST"));
     }

@@ -45,7 +45,7 @@ final class SignInAudit {
 
     /** Records a modifying request that was rejected before it reached {@link AuditFilter}. */
     void recordRejection(HttpServletRequest request, Caller caller, HttpStatus status) {
-        if (!ApiGuard.isReading(request)) {
+        if (!ApiGuard.isReadOnly(request)) {
             log.add(
                     AuditFilter.action(request),
                     SessionAuthentication.currentSession()

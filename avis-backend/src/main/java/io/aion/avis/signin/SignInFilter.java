@@ -93,7 +93,7 @@ public final class SignInFilter extends OncePerRequestFilter {
         return guard.hasToken(request)
                 || guard.hasViewerToken(request)
                 || path.equals(SignInController.SIGN_IN_PATH)
-                || ApiGuard.isReading(request)
+                || ApiGuard.isReadOnly(request)
                         && !OpenPath.isAmbiguous(path)
                         && (pageFiles.contains(path) || path.startsWith(ACTUATOR_PREFIX))
                 || isStaticKanban(path) && !caller.proxied()
@@ -102,7 +102,7 @@ public final class SignInFilter extends OncePerRequestFilter {
 
     /** Returns whether the request needed no token before AION had sign-in. */
     private boolean isLegacyOpen(HttpServletRequest request, String path) {
-        return ApiGuard.isReading(request) && !OpenPath.isAmbiguous(path) && LegacyOpenPaths.isReadOnly(path)
+        return ApiGuard.isReadOnly(request) && !OpenPath.isAmbiguous(path) && LegacyOpenPaths.isReadOnly(path)
                 || isStaticKanban(path);
     }
 
@@ -111,7 +111,7 @@ public final class SignInFilter extends OncePerRequestFilter {
      * kanban can't send a token. Other paths that local callers may use without a token stay closed to remote callers.
      */
     private boolean isStaticKanban(String path) {
-        return guard.isOpen(path) && LegacyOpenPaths.isStaticKanban(path);
+        return guard.isOpenPath(path) && LegacyOpenPaths.isStaticKanban(path);
     }
 
     private static String path(HttpServletRequest request) {
@@ -128,7 +128,7 @@ public final class SignInFilter extends OncePerRequestFilter {
             return;
         }
         boolean isOperator = session.get().person().role() == Role.OPERATOR;
-        if (isOperator && !ApiGuard.isReading(request)) {
+        if (isOperator && !ApiGuard.isReadOnly(request)) {
             LOG.info("{}: {} {}", session.get().person(), request.getMethod(), request.getRequestURI());
         }
         chain.doFilter(

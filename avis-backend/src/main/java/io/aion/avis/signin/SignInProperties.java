@@ -1,6 +1,6 @@
 package io.aion.avis.signin;
 
-import static io.aion.spring.SettingRules.positive;
+import static io.aion.spring.PropertyAssert.requirePositive;
 
 import io.aion.avis.signin.access.AttemptLimiter;
 import io.aion.avis.signin.access.RoleRules;
@@ -54,12 +54,12 @@ public record SignInProperties(
     private static final int MAX_TRACKED = 10_000;
 
     public SignInProperties {
-        positive("aion.avis-backend.sign-in.codes", codes);
-        positive("aion.avis-backend.sign-in.valid-for", validFor.toMillis());
-        positive("aion.avis-backend.sign-in.tries-a-minute", triesAMinute);
-        positive("aion.avis-backend.sign-in.wrong-passwords", wrongPasswords);
-        positive("aion.avis-backend.sign-in.idle", idle.toMillis());
-        positive("aion.avis-backend.sign-in.sessions", sessions);
+        requirePositive("aion.avis-backend.sign-in.codes", codes);
+        requirePositive("aion.avis-backend.sign-in.valid-for", validFor.toMillis());
+        requirePositive("aion.avis-backend.sign-in.tries-a-minute", triesAMinute);
+        requirePositive("aion.avis-backend.sign-in.wrong-passwords", wrongPasswords);
+        requirePositive("aion.avis-backend.sign-in.idle", idle.toMillis());
+        requirePositive("aion.avis-backend.sign-in.sessions", sessions);
         proxies.forEach(SignInProperties::validateProxy);
     }
 

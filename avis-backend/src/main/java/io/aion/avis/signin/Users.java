@@ -62,7 +62,7 @@ public final class Users {
 
     /** Returns whether a user was ever created. Removing the last user must not reopen anonymous access. */
     boolean everHadUsers() {
-        return mainFile.modified().isPresent();
+        return mainFile.lastModified().isPresent();
     }
 
     /** Adds a user, or replaces the user with the same name. */

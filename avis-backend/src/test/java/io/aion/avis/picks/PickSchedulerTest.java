@@ -141,19 +141,19 @@ class PickSchedulerTest {
 
     @Test
     void eachTroubleIsPickedOnceUnlessItIsOldOrBrief() throws Exception {
-        DeviceTrouble outage = PipelineTrouble.OUTAGE.about("press", "no PLC");
-        DeviceTrouble stop = PipelineTrouble.ROLLOUT.about("", "press gave up");
-        DeviceTrouble cycle = PipelineTrouble.CYCLE.about("control", "").withFigures(Map.of("onTime", 97.5));
-        DeviceTrouble down = PipelineTrouble.DOWN.about("reader", "exited 1");
+        DeviceTrouble outage = PipelineTrouble.OUTAGE.createAlert("press", "no PLC");
+        DeviceTrouble stop = PipelineTrouble.ROLLOUT.createAlert("", "press gave up");
+        DeviceTrouble cycle = PipelineTrouble.CYCLE.createAlert("control", "").withFigures(Map.of("onTime", 97.5));
+        DeviceTrouble down = PipelineTrouble.DOWN.createAlert("reader", "exited 1");
         try (Scene scene = new Scene(store, "troubles").started();
                 PickNotifier handOn = handOn(scene)) {
             await().until(scene.picker::isLoaded);
             PickScheduler rounds = rounds(scene, handOn);
             for (List<DeviceTrouble> now : List.of(
-                    List.of(outage, stop.withStart("2001-01-01T10:00:00Z"), PipelineTrouble.UNKNOWN.about("Redis", "")),
+                    List.of(outage, stop.withStart("2001-01-01T10:00:00Z"), PipelineTrouble.UNKNOWN.createAlert("Redis", "")),
                     List.of(outage, stop.withStart("2999-01-01T10:00:00Z"), down),
                     List.of(cycle, stop.withStart("2999-01-01T10:00:00Z"), down),
-                    List.of(cycle, outage, down, outage.onWorker("a-worker")))) {
+                    List.of(cycle, outage, down, outage.withWorker("a-worker")))) {
                 troubles = now;
                 rounds.runRound(0);
             }

@@ -22,18 +22,18 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @Order(Ordered.LOWEST_PRECEDENCE - 5)
 public final class AuditFilter extends OncePerRequestFilter {
 
-    private static final String SUBJECT = AuditFilter.class.getName() + ".subject";
-    private static final String RESULT = AuditFilter.class.getName() + ".result";
-    private static final String SKIP = AuditFilter.class.getName() + ".skip";
+    private static final String SUBJECT_ATTRIBUTE = AuditFilter.class.getName() + ".subject";
+    private static final String RESULT_ATTRIBUTE = AuditFilter.class.getName() + ".result";
+    private static final String SKIP_ATTRIBUTE = AuditFilter.class.getName() + ".skip";
 
-    private static final Pattern ON_WORKER = Pattern.compile("^/api/workers/[^/]+(?=/api/)");
-    private static final Pattern SEND = Pattern.compile("/api/services/[^/]+/[^/]+/kanban");
+    private static final Pattern WORKER_PREFIX = Pattern.compile("^/api/workers/[^/]+(?=/api/)");
+    private static final Pattern SEND_KANBAN_PATH = Pattern.compile("/api/services/[^/]+/[^/]+/kanban");
 
     /**
      * Matches the paths that are not audited, even with a modifying method such as POST. They include queries, dry runs
      * and static kanban (values that microservices store). Sign-ins are excluded because they write their own entries.
      */
-    private static final Pattern NOT_RECORDED = Pattern.compile(
+    private static final Pattern EXCLUDED_PATHS = Pattern.compile(
             "/api/((output|static|page|session)(/.*)?|file/(diff|trial)|programs/lacking|.*/rules/try)");
 
     private final AuditLog log;
@@ -49,22 +49,22 @@ public final class AuditFilter extends OncePerRequestFilter {
      * result applies only if the response has a status below 400.
      */
     public static void describe(HttpServletRequest request, String subject, String result) {
-        request.setAttribute(SUBJECT, subject);
-        request.setAttribute(RESULT, result);
+        request.setAttribute(SUBJECT_ATTRIBUTE, subject);
+        request.setAttribute(RESULT_ATTRIBUTE, result);
     }
 
     /** Suppresses the entry for a request that changes nothing, or that another service records. */
     public static void skip(HttpServletRequest request) {
-        request.setAttribute(SKIP, true);
+        request.setAttribute(SKIP_ATTRIBUTE, true);
     }
 
     /** Skips reads, the excluded paths, and the calls that AION's services make on their own behalf. */
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
-        return ApiGuard.isReading(request)
+        return ApiGuard.isReadOnly(request)
                 || !path(request).startsWith("/api/")
-                || NOT_RECORDED.matcher(path(request)).matches()
-                || (CallerHeaders.client(request).equals(CallerHeaders.AION) && guard.hasToken(request));
+                || EXCLUDED_PATHS.matcher(path(request)).matches()
+                || (CallerHeaders.client(request).equals(CallerHeaders.AION_CLIENT) && guard.hasToken(request));
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class AuditFilter extends OncePerRequestFilter {
             chain.doFilter(request, response);
             status = response.getStatus();
         } finally {
-            if (request.getAttribute(SKIP) == null) {
+            if (request.getAttribute(SKIP_ATTRIBUTE) == null) {
                 record(request, status);
             }
         }
@@ -83,22 +83,22 @@ public final class AuditFilter extends OncePerRequestFilter {
 
     private void record(HttpServletRequest request, int status) {
         // Trust the caller headers only with the API token. Otherwise anybody could claim another user's name.
-        boolean trusted = guard.hasToken(request);
-        String client = trusted && !CallerHeaders.client(request).isEmpty() ? CallerHeaders.client(request) : "api";
+        boolean isTrusted = guard.hasToken(request);
+        String client = isTrusted && !CallerHeaders.client(request).isEmpty() ? CallerHeaders.client(request) : "api";
         log.add(
                 action(request),
-                trusted ? CallerHeaders.user(request) : "",
-                client + " " + (trusted ? CallerHeaders.address(request) : request.getRemoteAddr()),
-                Objects.toString(request.getAttribute(SUBJECT), request.getMethod() + " " + request.getRequestURI()),
+                isTrusted ? CallerHeaders.user(request) : "",
+                client + " " + (isTrusted ? CallerHeaders.address(request) : request.getRemoteAddr()),
+                Objects.toString(request.getAttribute(SUBJECT_ATTRIBUTE), request.getMethod() + " " + request.getRequestURI()),
                 status < 400
-                        ? Objects.toString(request.getAttribute(RESULT), AuditEntry.DONE)
+                        ? Objects.toString(request.getAttribute(RESULT_ATTRIBUTE), AuditEntry.DONE)
                         : (status < 500 ? "refused" : "failed") + ": status " + status);
     }
 
     /** Returns the action name for a request. */
     public static String action(HttpServletRequest request) {
         String path = path(request);
-        if (SEND.matcher(path).matches()) {
+        if (SEND_KANBAN_PATH.matcher(path).matches()) {
             return String.valueOf(request.getQueryString()).contains("replayOf=") ? "replay" : "send";
         }
         if (path.matches("/api/board/alarms/(seen|shelve|unshelve|forget)")) {
@@ -114,7 +114,7 @@ public final class AuditFilter extends OncePerRequestFilter {
      * Returns the request's path, without the prefix {@code /api/workers/NAME} of a call that is forwarded to a worker.
      */
     private static String path(HttpServletRequest request) {
-        return ON_WORKER
+        return WORKER_PREFIX
                 .matcher(request.getRequestURI()
                         .substring(request.getContextPath().length()))
                 .replaceFirst("");

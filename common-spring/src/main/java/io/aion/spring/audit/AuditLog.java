@@ -35,13 +35,13 @@ import tools.jackson.databind.json.JsonMapper;
 public final class AuditLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
-    private static final Pattern MONTH = Pattern.compile("\\d{4}-\\d\\d\\.jsonl");
+    private static final Pattern MONTHLY_FILE_NAME = Pattern.compile("\\d{4}-\\d\\d\\.jsonl");
 
     /**
      * The number of monthly files to keep: a year, the current month, and two spare files for a wrong clock. Deleting
      * by count instead of by age keeps a clock far in the future from emptying the log.
      */
-    private static final int FILES_KEPT = 15;
+    private static final int MAX_FILES = 15;
 
     /**
      * The daily limit per kind of entry, so that a looping program cannot fill the disk or crowd out users' actions.
@@ -49,7 +49,7 @@ public final class AuditLog {
     static final int MAX_PER_DAY = 5_000;
 
     private final Map<List<Object>, Integer> dailyCounts = new HashMap<>();
-    private Instant day = Instant.EPOCH;
+    private Instant currentDay = Instant.EPOCH;
     private final Path folder;
     private final Clock clock;
 
@@ -66,7 +66,7 @@ public final class AuditLog {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         // Count anonymous and refused calls separately, so that a flood of them can't use up the limit for real
         // actions.
-        int count = count(now, List.of(action, person.isEmpty(), result.startsWith("refused")));
+        int count = incrementCount(now, List.of(action, person.isEmpty(), result.startsWith("refused")));
         if (count <= MAX_PER_DAY) {
             append(new AuditEntry(now, action, person, source, subject, result));
         }
@@ -75,9 +75,9 @@ public final class AuditLog {
         }
     }
 
-    private synchronized int count(Instant now, List<Object> kind) {
-        if (!now.truncatedTo(ChronoUnit.DAYS).equals(day)) {
-            day = now.truncatedTo(ChronoUnit.DAYS);
+    private synchronized int incrementCount(Instant now, List<Object> kind) {
+        if (!now.truncatedTo(ChronoUnit.DAYS).equals(currentDay)) {
+            currentDay = now.truncatedTo(ChronoUnit.DAYS);
             dailyCounts.clear();
         }
         return dailyCounts.merge(kind, 1, Integer::sum);
@@ -91,8 +91,8 @@ public final class AuditLog {
                 Files.createDirectories(
                         folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
                 // Delete the oldest files, leaving space for the one that is about to be created.
-                for (Path old : files().reversed().stream().skip(FILES_KEPT - 1).toList()) {
-                    Files.deleteIfExists(old);
+                for (Path oldFile : files().reversed().stream().skip(MAX_FILES - 1).toList()) {
+                    Files.deleteIfExists(oldFile);
                 }
             }
             Files.write(
@@ -106,7 +106,7 @@ public final class AuditLog {
     }
 
     /** Passes each entry since the given time to the consumer, oldest first. */
-    public void read(Instant since, Consumer<AuditEntry> reader) throws IOException {
+    public void read(Instant since, Consumer<AuditEntry> consumer) throws IOException {
         for (Path file : files()) {
             if (file.compareTo(fileOf(since)) >= 0) {
                 try (BufferedReader in =
@@ -114,7 +114,7 @@ public final class AuditLog {
                     in.lines()
                             .flatMap(line -> parse(line).stream())
                             .filter(entry -> !entry.at().isBefore(since))
-                            .forEach(reader);
+                            .forEach(consumer);
                 }
             }
         }
@@ -136,7 +136,7 @@ public final class AuditLog {
 
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> MONTH.matcher(file.toFile().getName()).matches())
+            return files.filter(file -> MONTHLY_FILE_NAME.matcher(file.toFile().getName()).matches())
                     .sorted()
                     .toList();
         } catch (NoSuchFileException e) {

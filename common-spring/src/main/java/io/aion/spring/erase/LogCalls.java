@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 public final class LogCalls {
 
     /** Finds matching kanban. Takes a {@link Question} and returns an {@link Answer}. */
-    public static final String FIND = "/api/erasures/log/find";
+    public static final String FIND_PATH = "/api/erasures/log/find";
     /** Marks the {@link Chosen} kanban for an erasure, and removes them if requested. Returns {@link Erased}. */
-    public static final String TAKE = "/api/erasures/log/take";
+    public static final String MARK_PATH = "/api/erasures/log/take";
     /** Removes all kanban in a {@link Span}, and returns {@link Erased}. */
-    public static final String OLD = "/api/erasures/log/old";
+    public static final String REMOVE_SPAN_PATH = "/api/erasures/log/old";
     /** Takes the IDs of the open erasures, and deletes the marks of all other erasures. */
-    public static final String FORGET = "/api/erasures/log/forget";
+    public static final String DELETE_MARKS_PATH = "/api/erasures/log/forget";
 
     private LogCalls() {}
 

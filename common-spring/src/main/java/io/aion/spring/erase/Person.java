@@ -51,17 +51,17 @@ public record Person(String key, String hash, int length, List<String> fields) {
     }
 
     /** Returns whether one of the fields has a value that matches the predicate. */
-    public static boolean isNamed(Map<String, ?> metadata, List<String> fields, Predicate<String> id) {
-        return fields.stream().anyMatch(field -> has(metadata, field.split("\\.", -1), 0, id));
+    public static boolean anyFieldMatches(Map<String, ?> metadata, List<String> fields, Predicate<String> predicate) {
+        return fields.stream().anyMatch(field -> matchesAtPath(metadata, field.split("\\.", -1), 0, predicate));
     }
 
     /** Follows the keys from index {@code depth} on through nested maps, and tests the value at the end. */
-    private static boolean has(@Nullable Object value, String[] keys, int depth, Predicate<String> id) {
+    private static boolean matchesAtPath(@Nullable Object value, String[] keys, int depth, Predicate<String> predicate) {
         return switch (value) {
             case null -> false;
-            case Collection<?> values -> values.stream().anyMatch(item -> has(item, keys, depth, id));
-            case Map<?, ?> map -> depth < keys.length && has(map.get(unescape(keys[depth])), keys, depth + 1, id);
-            default -> depth == keys.length && id.test(value.toString());
+            case Collection<?> values -> values.stream().anyMatch(item -> matchesAtPath(item, keys, depth, predicate));
+            case Map<?, ?> map -> depth < keys.length && matchesAtPath(map.get(unescape(keys[depth])), keys, depth + 1, predicate);
+            default -> depth == keys.length && predicate.test(value.toString());
         };
     }
 
@@ -81,24 +81,24 @@ public record Person(String key, String hash, int length, List<String> fields) {
     public final class Search {
 
         private final Mac mac = mac(key);
-        private final byte[] expected = hash.getBytes(StandardCharsets.US_ASCII);
+        private final byte[] expectedHash = hash.getBytes(StandardCharsets.US_ASCII);
 
         /**
          * Returns whether one of the fields equals the ID. In a list, any element may match. Numbers are compared as
          * text.
          */
-        public boolean foundIn(Map<String, ?> metadata) {
-            return isNamed(metadata, fields, this::isId);
+        public boolean isFoundIn(Map<String, ?> metadata) {
+            return anyFieldMatches(metadata, fields, this::isId);
         }
 
         /**
          * Returns whether the text contains the ID as a whole word, without an adjacent letter or digit. In scripts
          * such as Japanese, a word may end after any character.
          */
-        public boolean foundIn(String text) {
+        public boolean isFoundIn(String text) {
             for (int begin = 0; begin + length <= text.length(); begin++) {
-                if (isBoundary(text, begin)
-                        && isBoundary(text, begin + length)
+                if (isWordBoundary(text, begin)
+                        && isWordBoundary(text, begin + length)
                         && isId(text.substring(begin, begin + length))) {
                     return true;
                 }
@@ -106,11 +106,11 @@ public record Person(String key, String hash, int length, List<String> fields) {
             return false;
         }
 
-        private static boolean isBoundary(String text, int at) {
-            return at == 0
-                    || at == text.length()
-                    || !continuesWord(text.charAt(at - 1))
-                    || !continuesWord(text.charAt(at));
+        private static boolean isWordBoundary(String text, int index) {
+            return index == 0
+                    || index == text.length()
+                    || !continuesWord(text.charAt(index - 1))
+                    || !continuesWord(text.charAt(index));
         }
 
         private static boolean continuesWord(char character) {
@@ -126,7 +126,7 @@ public record Person(String key, String hash, int length, List<String> fields) {
 
         private boolean isId(String text) {
             return text.length() == length
-                    && MessageDigest.isEqual(hash(mac, text).getBytes(StandardCharsets.US_ASCII), expected);
+                    && MessageDigest.isEqual(hash(mac, text).getBytes(StandardCharsets.US_ASCII), expectedHash);
         }
     }
 }

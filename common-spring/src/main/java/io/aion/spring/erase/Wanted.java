@@ -32,13 +32,13 @@ public record Wanted(
      * The HTTP path for erasing static kanban (values stored under a topic). Like the following paths, it takes this
      * record and returns {@link Erased}.
      */
-    public static final String STATIC = "/api/erasures/static";
+    public static final String STATIC_KANBAN_PATH = "/api/erasures/static";
     /** The path for erasing the states of rules. */
-    public static final String RULES = "/api/erasures/rules";
+    public static final String RULE_STATES_PATH = "/api/erasures/rules";
     /** The path for erasing dead and unrouted kanban. */
-    public static final String PARKED = "/api/erasures/parked";
+    public static final String PARKED_PATH = "/api/erasures/parked";
     /** The path for erasing log lines. */
-    public static final String LINES = "/api/erasures/lines";
+    public static final String LOG_LINES_PATH = "/api/erasures/lines";
 
     /** The maximum number of IDs per request. Such a request has 40 kB, and takes a few seconds. */
     public static final int MAX_IDS = 1_000;
@@ -66,22 +66,22 @@ public record Wanted(
      * written after the erasure was requested, and must stay.
      */
     public Wanted includingFuture(Instant now) {
-        Instant future = now.isBefore(until.plus(CLOCK_SKEW)) ? now.plus(CLOCK_SKEW) : null;
-        return new Wanted(person, span, until, kanban, dryRun, future);
+        Instant futureThreshold = now.isBefore(until.plus(CLOCK_SKEW)) ? now.plus(CLOCK_SKEW) : null;
+        return new Wanted(person, span, until, kanban, dryRun, futureThreshold);
     }
 
     /** Returns whether data with this timestamp counts as written before {@link #until}. */
-    public boolean isBefore(Instant at) {
+    public boolean isBeforeCutoff(Instant at) {
         return at.isBefore(until) || (ahead != null && at.isAfter(ahead));
     }
 
     /** Splits a list into parts that each fit one request. */
-    public static <T> List<List<T>> batches(List<T> all) {
-        return all.stream().gather(Gatherers.windowFixed(MAX_IDS)).toList();
+    public static <T> List<List<T>> batches(List<T> items) {
+        return items.stream().gather(Gatherers.windowFixed(MAX_IDS)).toList();
     }
 
     /** Returns criteria that match only the given kanban. */
-    public Wanted only(List<String> ids) {
+    public Wanted forKanban(List<String> ids) {
         return new Wanted(null, null, until, ids, dryRun);
     }
 
@@ -101,13 +101,13 @@ public record Wanted(
          * @param service the microservice that produced it
          * @param at its timestamp
          */
-        public boolean kanban(Map<String, ?> metadata, String service, Instant at) {
-            return (search != null && isBefore(at) && search.foundIn(metadata)) || isInSpan(service, at);
+        public boolean matchesKanban(Map<String, ?> metadata, String service, Instant at) {
+            return (search != null && isBeforeCutoff(at) && search.isFoundIn(metadata)) || isInSpan(service, at);
         }
 
         /** Returns whether a log line matches. */
         public boolean matchesLine(String text, String service, Instant at) {
-            return (search != null && isBefore(at) && search.foundIn(text)) || isInSpan(service, at);
+            return (search != null && isBeforeCutoff(at) && search.isFoundIn(text)) || isInSpan(service, at);
         }
 
         private boolean isInSpan(String service, Instant at) {

@@ -28,7 +28,7 @@ public class StoreConfiguration {
     @Bean
     MongoClientSettingsBuilderCustomizer storeClientSettings(List<StoreTimeouts> timeouts, Environment environment) {
         return client -> StoreDatabase.configure(
-                        client, timeouts.stream().reduce(StoreTimeouts::longest).orElseThrow())
+                        client, timeouts.stream().reduce(StoreTimeouts::max).orElseThrow())
                 .applicationName(environment.getProperty("spring.application.name"));
     }
 

@@ -17,15 +17,15 @@ import org.springframework.data.mongodb.core.convert.MappingMongoConverter;
 /**
  * Provides access to AION's MongoDB database, the log store. Writes use the majority write concern, so a failover does
  * not roll them back. MongoDB's journal preserves the order of writes. To get several writes to disk, only the last one
- * therefore needs the {@linkplain #durable() durable template}.
+ * therefore needs the {@linkplain #durableTemplate() durable template}.
  */
 public final class StoreDatabase implements AutoCloseable {
 
-    private static final int CONNECTIONS = 16;
+    private static final int MAX_CONNECTIONS = 16;
 
     private final MongoClient client;
     private final MongoTemplate template;
-    private final MongoTemplate durable;
+    private final MongoTemplate durableTemplate;
 
     StoreDatabase(MongoClient client, ConnectionString url) {
         this.client = client;
@@ -34,8 +34,8 @@ public final class StoreDatabase implements AutoCloseable {
         template = new MongoTemplate(factory);
         // Omit _class, so that stored documents do not depend on Java type names.
         ((MappingMongoConverter) template.getConverter()).setTypeMapper(new DefaultMongoTypeMapper(null));
-        durable = new MongoTemplate(factory, template.getConverter());
-        durable.setWriteConcern(WriteConcern.MAJORITY.withJournal(true));
+        durableTemplate = new MongoTemplate(factory, template.getConverter());
+        durableTemplate.setWriteConcern(WriteConcern.MAJORITY.withJournal(true));
     }
 
     /** Connects a program that runs without Spring Boot. Returns at once, even if MongoDB is unreachable. */
@@ -48,13 +48,13 @@ public final class StoreDatabase implements AutoCloseable {
                 address);
     }
 
-    static MongoClientSettings.Builder configure(MongoClientSettings.Builder client, StoreTimeouts timeouts) {
-        long connect = timeouts.connect().toMillis();
-        return client.writeConcern(WriteConcern.MAJORITY.withJournal(false))
-                .applyToClusterSettings(cluster -> cluster.serverSelectionTimeout(connect, TimeUnit.MILLISECONDS))
-                .applyToSocketSettings(socket -> socket.connectTimeout(connect, TimeUnit.MILLISECONDS)
+    static MongoClientSettings.Builder configure(MongoClientSettings.Builder settings, StoreTimeouts timeouts) {
+        long connectMillis = timeouts.connect().toMillis();
+        return settings.writeConcern(WriteConcern.MAJORITY.withJournal(false))
+                .applyToClusterSettings(cluster -> cluster.serverSelectionTimeout(connectMillis, TimeUnit.MILLISECONDS))
+                .applyToSocketSettings(socket -> socket.connectTimeout(connectMillis, TimeUnit.MILLISECONDS)
                         .readTimeout(timeouts.read().toMillis(), TimeUnit.MILLISECONDS))
-                .applyToConnectionPoolSettings(pool -> pool.maxSize(CONNECTIONS));
+                .applyToConnectionPoolSettings(pool -> pool.maxSize(MAX_CONNECTIONS));
     }
 
     /** Returns a template whose writes do not wait for the disk. */
@@ -66,8 +66,8 @@ public final class StoreDatabase implements AutoCloseable {
      * Returns a template whose writes wait until they and all earlier writes are on disk. Each such write costs about
      * 10 KB of flash writes.
      */
-    public MongoOperations durable() {
-        return durable;
+    public MongoOperations durableTemplate() {
+        return durableTemplate;
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.time.Duration;
 public record StoreTimeouts(Duration connect, Duration read) {
 
     /** Returns the longer of each timeout, because the services in one process share a client. */
-    StoreTimeouts longest(StoreTimeouts other) {
+    StoreTimeouts max(StoreTimeouts other) {
         return new StoreTimeouts(
                 connect.compareTo(other.connect) > 0 ? connect : other.connect,
                 read.compareTo(other.read) > 0 ? read : other.read);

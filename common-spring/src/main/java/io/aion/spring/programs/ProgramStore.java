@@ -34,12 +34,12 @@ import org.springframework.util.FileSystemUtils;
  */
 public final class ProgramStore {
 
-    private static final String PART = ".part";
+    private static final String PARTIAL_SUFFIX = ".part";
 
     /**
      * The disk space to leave free. RabbitMQ blocks publishers below 50 MB, and each instance may write 20 MB of logs.
      */
-    private static final long KEEP_FREE = 200_000_000;
+    private static final long MIN_FREE_BYTES = 200_000_000;
 
     private final Path root;
 
@@ -49,37 +49,37 @@ public final class ProgramStore {
     }
 
     /** Returns the path of an unpacked version, which need not exist. */
-    public Path version(String id) {
+    public Path versionPath(String id) {
         return root.resolve("versions").resolve(id);
     }
 
     /** Returns the path of a file's content, which need not exist. */
-    public Path file(String hash) {
+    public Path contentPath(String hash) {
         return root.resolve("files").resolve(hash);
     }
 
     /** Returns the path of a manifest, which need not exist. */
-    public Path manifestFile(String id) {
+    public Path manifestPath(String id) {
         return root.resolve("manifests").resolve(id);
     }
 
     /** Returns the temporary path at which an entry is written. */
-    public static Path partial(Path entry) {
-        return entry.resolveSibling(entry.getFileName() + PART);
+    public static Path partialPath(Path entry) {
+        return entry.resolveSibling(entry.getFileName() + PARTIAL_SUFFIX);
     }
 
     /** Reads a manifest. Returns empty if it is missing or corrupt. */
-    public Optional<ProgramManifest> manifest(String id) throws IOException {
+    public Optional<ProgramManifest> readManifest(String id) throws IOException {
         try {
-            byte[] text = Files.readAllBytes(manifestFile(id));
-            return ContentHash.of(text).equals(id) ? Optional.of(ProgramManifest.parse(text)) : Optional.empty();
+            byte[] content = Files.readAllBytes(manifestPath(id));
+            return ContentHash.of(content).equals(id) ? Optional.of(ProgramManifest.parse(content)) : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
     }
 
     /**
-     * Stores a manifest. Call this before storing its files, because {@link #sweep} spares the files of recent
+     * Stores a manifest. Call this before storing its files, because {@link #deleteUnused} spares the files of recent
      * manifests.
      */
     public void add(ProgramManifest manifest) throws IOException {
@@ -88,22 +88,22 @@ public final class ProgramStore {
                     root.resolve(folder),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
-        Path entry = manifestFile(manifest.id());
-        Files.write(partial(entry), manifest.toBytes());
-        complete(entry);
+        Path entry = manifestPath(manifest.id());
+        Files.write(partialPath(entry), manifest.toBytes());
+        commit(entry);
     }
 
-    /** Marks a version as recent, so that {@link #sweep} keeps it although no services.yml refers to it yet. */
+    /** Marks a version as recent, so that {@link #deleteUnused} keeps it although no services.yml refers to it yet. */
     public void touch(String id) throws IOException {
-        Files.setLastModifiedTime(manifestFile(id), FileTime.from(Instant.now()));
+        Files.setLastModifiedTime(manifestPath(id), FileTime.from(Instant.now()));
     }
 
     /**
      * Returns whether the store has the file's content. Verifies the hash, and deletes the content if it is corrupt.
      */
-    public boolean has(ProgramFile wanted) throws IOException {
-        Path entry = file(wanted.hash());
-        if (Files.exists(entry) && ContentHash.of(entry).equals(wanted.hash())) {
+    public boolean hasContent(ProgramFile file) throws IOException {
+        Path entry = contentPath(file.hash());
+        if (Files.exists(entry) && ContentHash.of(entry).equals(file.hash())) {
             return true;
         }
         Files.deleteIfExists(entry);
@@ -111,30 +111,30 @@ public final class ProgramStore {
     }
 
     /**
-     * Verifies the {@linkplain #partial partial} file and moves it into place.
+     * Verifies the {@linkplain #partialPath partial} file and moves it into place.
      *
      * @return false if the hash is wrong, in which case the file is deleted
      */
-    public boolean accept(ProgramFile written) throws IOException {
-        Path entry = file(written.hash());
-        if (!ContentHash.of(partial(entry)).equals(written.hash())) {
-            Files.delete(partial(entry));
+    public boolean verifyAndCommit(ProgramFile file) throws IOException {
+        Path entry = contentPath(file.hash());
+        if (!ContentHash.of(partialPath(entry)).equals(file.hash())) {
+            Files.delete(partialPath(entry));
             return false;
         }
-        Files.setPosixFilePermissions(partial(entry), PosixFilePermissions.fromString("r--r--r--"));
-        complete(entry);
+        Files.setPosixFilePermissions(partialPath(entry), PosixFilePermissions.fromString("r--r--r--"));
+        commit(entry);
         return true;
     }
 
     /** Syncs a partial file or folder, and moves it into place. */
-    public static void complete(Path entry) throws IOException {
-        force(partial(entry));
-        Files.move(partial(entry), entry, StandardCopyOption.ATOMIC_MOVE);
-        force(entry.resolveSibling("."));
+    public static void commit(Path entry) throws IOException {
+        sync(partialPath(entry));
+        Files.move(partialPath(entry), entry, StandardCopyOption.ATOMIC_MOVE);
+        sync(entry.resolveSibling("."));
     }
 
     /** Syncs a file, or a folder's entries, to disk. */
-    private static void force(Path path) throws IOException {
+    private static void sync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
@@ -147,36 +147,36 @@ public final class ProgramStore {
      */
     public void requireSpace(long bytes) throws IOException {
         long free = Files.getFileStore(root).getUsableSpace();
-        if (bytes > 0 && free - bytes < KEEP_FREE) {
+        if (bytes > 0 && free - bytes < MIN_FREE_BYTES) {
             throw new IOException(
                     "the disk of " + root + " is too full: the files need " + Math.ceilDiv(bytes, 1_000_000) + " MB, "
-                            + free / 1_000_000 + " MB are free, and " + KEEP_FREE / 1_000_000 + " MB must stay free");
+                            + free / 1_000_000 + " MB are free, and " + MIN_FREE_BYTES / 1_000_000 + " MB must stay free");
         }
     }
 
     /**
      * Deletes the unused versions, with their manifests and file contents.
      *
-     * @param ids the versions to keep
-     * @param recent versions that were added or touched after this time are also kept
+     * @param usedIds the versions to keep
+     * @param cutoff versions that were added or touched after this time are also kept
      */
-    public void sweep(Set<String> ids, Instant recent) throws IOException {
-        Set<String> kept = new HashSet<>(ids);
+    public void deleteUnused(Set<String> usedIds, Instant cutoff) throws IOException {
+        Set<String> keptIds = new HashSet<>(usedIds);
         List<Path> manifests = entries("manifests");
         for (Path manifest : manifests) {
-            if (Files.getLastModifiedTime(manifest).toInstant().isAfter(recent)) {
-                kept.add(name(manifest));
+            if (Files.getLastModifiedTime(manifest).toInstant().isAfter(cutoff)) {
+                keptIds.add(baseName(manifest));
             }
         }
-        Set<String> hashes = new HashSet<>();
-        for (String id : kept) {
-            manifest(id).ifPresent(manifest -> manifest.files().forEach(file -> hashes.add(file.hash())));
+        Set<String> keptHashes = new HashSet<>();
+        for (String id : keptIds) {
+            readManifest(id).ifPresent(manifest -> manifest.files().forEach(file -> keptHashes.add(file.hash())));
         }
         List<Path> unused = new ArrayList<>();
         for (Path version : entries("versions")) {
-            if (!kept.contains(name(version))) {
+            if (!keptIds.contains(baseName(version))) {
                 // Rename first, so that a half-deleted folder is not mistaken for a version.
-                Path obsolete = version.resolveSibling(name(version) + PART);
+                Path obsolete = version.resolveSibling(baseName(version) + PARTIAL_SUFFIX);
                 if (!version.equals(obsolete)) {
                     FileSystemUtils.deleteRecursively(obsolete);
                     Files.move(version, obsolete);
@@ -184,22 +184,22 @@ public final class ProgramStore {
                 unused.add(obsolete);
             }
         }
-        manifests.stream().filter(entry -> !kept.contains(name(entry))).forEach(unused::add);
-        entries("files").stream().filter(entry -> !hashes.contains(name(entry))).forEach(unused::add);
+        manifests.stream().filter(entry -> !keptIds.contains(baseName(entry))).forEach(unused::add);
+        entries("files").stream().filter(entry -> !keptHashes.contains(baseName(entry))).forEach(unused::add);
         for (Path entry : unused) {
             FileSystemUtils.deleteRecursively(entry);
         }
     }
 
     private List<Path> entries(String folder) throws IOException {
-        try (Stream<Path> all = Files.list(root.resolve(folder))) {
-            return all.toList();
+        try (Stream<Path> entries = Files.list(root.resolve(folder))) {
+            return entries.toList();
         } catch (NoSuchFileException e) {
             return List.of();
         }
     }
 
-    private static String name(Path entry) {
-        return entry.getFileName().toString().replace(PART, "");
+    private static String baseName(Path entry) {
+        return entry.getFileName().toString().replace(PARTIAL_SUFFIX, "");
     }
 }

@@ -32,9 +32,9 @@ public final class UpgradeFiles {
      * Returns whether the services.yml from the master requests a different AION version, and a launcher is present to
      * install it.
      */
-    public boolean isPending(ServicesFile part) {
-        List<String> running = lines("running");
-        return !running.isEmpty() && !running.getFirst().equals(part.releaseId().orElse("installed"));
+    public boolean isPending(ServicesFile services) {
+        List<String> running = readLines("running");
+        return !running.isEmpty() && !running.getFirst().equals(services.releaseId().orElse("installed"));
     }
 
     /**
@@ -43,23 +43,23 @@ public final class UpgradeFiles {
      * and {@code previous} name those two. Each version lists its formats in a line {@code formats=}. Returns true
      * while the installed package itself runs, because there is nothing to roll back to.
      */
-    public boolean fallbacksRead(String format) {
-        if (lines("running").stream().allMatch("installed"::equals)) {
+    public boolean canAllFallbacksRead(String format) {
+        if (readLines("running").stream().allMatch("installed"::equals)) {
             return true;
         }
-        Stream<String> unpacked = Stream.of("proven", "previous")
-                .flatMap(name -> lines(name).stream())
+        Stream<String> launcherScripts = Stream.of("proven", "previous")
+                .flatMap(name -> readLines(name).stream())
                 .filter(id -> Files.isDirectory(folder.resolve(id)))
                 .map(id -> id + "/scripts/launcher");
         // The file "package" lists the formats of the installed package.
-        return Stream.concat(Stream.of("package"), unpacked)
+        return Stream.concat(Stream.of("package"), launcherScripts)
                 .allMatch(file ->
-                        lines(file).stream().anyMatch(line -> line.startsWith("formats=") && line.contains(format)));
+                        readLines(file).stream().anyMatch(line -> line.startsWith("formats=") && line.contains(format)));
     }
 
     /** Returns the last failed upgrade. */
-    public Optional<UpgradeFailure> failure() {
-        List<String> lines = lines("failed");
+    public Optional<UpgradeFailure> lastFailure() {
+        List<String> lines = readLines("failed");
         return lines.size() < 2 ? Optional.empty() : Optional.of(new UpgradeFailure(lines.get(0), lines.get(1)));
     }
 
@@ -79,9 +79,9 @@ public final class UpgradeFiles {
     }
 
     /** Returns the lines of a file in the upgrades folder, or an empty list if the file can't be read. */
-    private List<String> lines(String name) {
+    private List<String> readLines(String fileName) {
         try {
-            return Files.readAllLines(folder.resolve(name));
+            return Files.readAllLines(folder.resolve(fileName));
         } catch (IOException e) {
             return List.of();
         }

@@ -22,26 +22,26 @@ class PersonTest {
 
     private static void finds(String id) {
         Person.Search search = search(id, "person.id");
-        assertThat(search.foundIn(Map.of("person", Map.of("id", id)))).isTrue();
-        assertThat(search.foundIn(Map.of("person", Map.of("id", id + "x")))).isFalse();
-        assertThat(search.foundIn(Map.of("id", id))).isFalse();
-        assertThat(search.foundIn("seen " + id + ", at the door")).isTrue();
-        assertThat(search.foundIn(id)).isTrue();
-        assertThat(search.foundIn("seen somebody else")).isFalse();
+        assertThat(search.isFoundIn(Map.of("person", Map.of("id", id)))).isTrue();
+        assertThat(search.isFoundIn(Map.of("person", Map.of("id", id + "x")))).isFalse();
+        assertThat(search.isFoundIn(Map.of("id", id))).isFalse();
+        assertThat(search.isFoundIn("seen " + id + ", at the door")).isTrue();
+        assertThat(search.isFoundIn(id)).isTrue();
+        assertThat(search.isFoundIn("seen somebody else")).isFalse();
     }
 
     @Test
     void aLongerWordIsAnotherOne() {
-        assertThat(search("4711").foundIn("id=4711;")).isTrue();
-        assertThat(search("4711").foundIn("id=47110 14711 4711a")).isFalse();
+        assertThat(search("4711").isFoundIn("id=4711;")).isTrue();
+        assertThat(search("4711").isFoundIn("id=47110 14711 4711a")).isFalse();
     }
 
     @Test
     void findsAnIdInTextWithoutSpaces() {
         assertThat(List.of("U123さんが入室", "ユーザーU123", "社員U123様", "ｶｰﾄﾞU123", "U123님이"))
-                .allMatch(search("U123")::foundIn);
-        assertThat(List.of("U1234さん", "社員XU123", "éU123", "U123４")).noneMatch(search("U123")::foundIn);
-        assertThat(search("田中").foundIn("本日田中様が入室")).isTrue();
+                .allMatch(search("U123")::isFoundIn);
+        assertThat(List.of("U1234さん", "社員XU123", "éU123", "U123４")).noneMatch(search("U123")::isFoundIn);
+        assertThat(search("田中").isFoundIn("本日田中様が入室")).isTrue();
     }
 
     @Test
@@ -49,9 +49,9 @@ class PersonTest {
         Map<String, Object> metadata = new HashMap<>(Map.of("faces", Arrays.asList(null, Map.of("id", 4711L))));
         metadata.put("a.b", "4711");
         metadata.put("none", null);
-        assertThat(search("4711", "faces.id").foundIn(metadata)).isTrue();
-        assertThat(search("4711", "a%2Eb").foundIn(metadata)).isTrue();
-        assertThat(search("4711", "faces", "none", "faces.id.more").foundIn(metadata))
+        assertThat(search("4711", "faces.id").isFoundIn(metadata)).isTrue();
+        assertThat(search("4711", "a%2Eb").isFoundIn(metadata)).isTrue();
+        assertThat(search("4711", "faces", "none", "faces.id.more").isFoundIn(metadata))
                 .isFalse();
     }
 
@@ -59,7 +59,7 @@ class PersonTest {
     void nobodyFindsItWithAnotherKey() {
         Person person = Person.of("key", "4711", List.of("id"));
         assertThat(person.toString()).doesNotContain(person.hash()).doesNotContain("4711");
-        assertThat(new Person("other", person.hash(), 4, List.of("id")).new Search().foundIn("4711"))
+        assertThat(new Person("other", person.hash(), 4, List.of("id")).new Search().isFoundIn("4711"))
                 .isFalse();
     }
 }

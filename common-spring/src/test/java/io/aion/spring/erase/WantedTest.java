@@ -17,9 +17,9 @@ class WantedTest {
 
     private static boolean goes(Wanted wanted, Instant at) {
         Wanted.ItemMatcher choice = wanted.new ItemMatcher();
-        boolean kanban = choice.kanban(Map.of("id", "4711"), "camera", at);
+        boolean kanban = choice.matchesKanban(Map.of("id", "4711"), "camera", at);
         assertThat(choice.matchesLine("saw 4711", "camera", at)).isEqualTo(kanban);
-        assertThat(choice.kanban(Map.of("id", "4712"), "camera", at)).isFalse();
+        assertThat(choice.matchesKanban(Map.of("id", "4712"), "camera", at)).isFalse();
         return kanban;
     }
 

@@ -1,6 +1,6 @@
 package io.aion.sweeper.api;
 
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
 import io.aion.spring.TimeParameter;
 import io.aion.spring.audit.AuditEntry;
@@ -106,7 +106,7 @@ public final class ErasureController {
 
     /** Erases personal data, or counts it in a dry run. Responds after the first attempt. */
     @PostMapping("/api/erasures")
-    @Answers(View.class)
+    @ResponseType(View.class)
     void erase(@RequestBody Request request, HttpServletRequest call, HttpServletResponse response) throws IOException {
         Eraser.Request checked = validate(request);
         if (!request.dryRun() && eraser.isFull()) {
@@ -134,7 +134,7 @@ public final class ErasureController {
 
     /** Repeats all erasures, for use after a restored backup has brought erased data back. */
     @PostMapping("/api/erasures/again")
-    @Answers(Begun.class)
+    @ResponseType(Begun.class)
     void again(HttpServletResponse response) throws IOException {
         KeepAliveResponse.write(eraser.restartAll(), Begun::new, response);
     }
@@ -168,7 +168,7 @@ public final class ErasureController {
     private static Instant time(String name, @Nullable String value, Instant otherwise, Instant now) {
         return value == null || value.isEmpty()
                 ? otherwise
-                : TimeParameter.read(value, now)
+                : TimeParameter.parse(value, now)
                         .orElseThrow(() -> ProblemException.badRequest(name + " must be " + TimeParameter.FORMATS));
     }
 }

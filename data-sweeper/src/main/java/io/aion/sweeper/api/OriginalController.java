@@ -1,7 +1,7 @@
 package io.aion.sweeper.api;
 
 import io.aion.spring.AionHome;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
 import io.aion.sweeper.files.HomePath;
 import io.aion.sweeper.rules.NamePattern;
@@ -38,7 +38,7 @@ public final class OriginalController {
 
     /** Deletes the files in a folder, and responds when the deletion is complete. */
     @PostMapping(PATH)
-    @Answers(Swept.class)
+    @ResponseType(Swept.class)
     void sweep(@RequestBody JsonNode asked, HttpServletResponse response) throws IOException {
         JsonNode recursive = asked.path("is_recursive");
         if (!recursive.isMissingNode() && !recursive.isNull() && !recursive.isBoolean()) {

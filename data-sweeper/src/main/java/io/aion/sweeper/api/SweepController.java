@@ -1,6 +1,6 @@
 package io.aion.sweeper.api;
 
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.ProblemException;
 import io.aion.sweeper.files.KeptFiles;
@@ -68,14 +68,14 @@ public final class SweepController {
 
     /** Previews a sweep without deleting anything. */
     @GetMapping("/api/sweeps/plan")
-    @Answers(SweepPlan.class)
+    @ResponseType(SweepPlan.class)
     void plan(HttpServletResponse response) throws IOException {
         KeepAliveResponse.write(sweeper.plan(), response);
     }
 
     /** Runs a sweep, and responds when it is complete. */
     @PostMapping("/api/sweeps")
-    @Answers(Swept.class)
+    @ResponseType(Swept.class)
     void sweep(HttpServletResponse response) throws IOException {
         KeepAliveResponse.write(sweeper.sweep(), response);
     }

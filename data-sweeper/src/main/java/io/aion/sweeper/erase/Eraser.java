@@ -277,7 +277,7 @@ public final class Eraser implements AutoCloseable {
             for (List<Ref> batch : Wanted.batches(notice.get().kanban())) {
                 client.post(
                         PersonalDataService.KANBAN_REPLICATOR,
-                        LogCalls.TAKE,
+                        LogCalls.MARK_PATH,
                         new LogCalls.Chosen(id, batch, false),
                         Erased.class);
             }

@@ -152,7 +152,7 @@ final class ErasureAttempt {
         do {
             LogCalls.Answer answer = client.post(
                     PersonalDataService.KANBAN_REPLICATOR,
-                    LogCalls.FIND,
+                    LogCalls.FIND_PATH,
                     new LogCalls.Question(erasure, wanted, next),
                     LogCalls.Answer.class);
             Instant logStart = answer.begin();
@@ -176,7 +176,7 @@ final class ErasureAttempt {
      * the next attempt.
      */
     private void eraseBatch(List<Item> found) throws IOException {
-        remote.eraseParked(wanted.only(found.stream().map(Item::id).toList()));
+        remote.eraseParked(wanted.forKanban(found.stream().map(Item::id).toList()));
         List<Item> removable = found.stream().filter(this::deleteFiles).toList();
         if (wanted.dryRun()) {
             kanban += found.stream()
@@ -202,7 +202,7 @@ final class ErasureAttempt {
                 ? 0
                 : client.post(
                                 PersonalDataService.KANBAN_REPLICATOR,
-                                LogCalls.TAKE,
+                                LogCalls.MARK_PATH,
                                 new LogCalls.Chosen(
                                         erasure, batch.stream().map(Item::ref).toList(), remove),
                                 Erased.class)

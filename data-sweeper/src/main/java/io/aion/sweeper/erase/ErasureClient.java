@@ -1,7 +1,7 @@
 package io.aion.sweeper.erase;
 
 import io.aion.spring.ApiToken;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import java.io.IOException;
 import java.net.SocketException;
@@ -36,8 +36,8 @@ public final class ErasureClient {
                 .connectTimeout(CONNECT_TIMEOUT)
                 .token(token)
                 .json(body);
-        try (ServiceAnswer response = request.send()) {
-            return response.orThrow().json(type);
+        try (ServiceResponse response = request.send()) {
+            return response.orThrow().readJson(type);
         } catch (SocketException | SocketTimeoutException | UnknownHostException e) {
             throw new IOException(target.service() + " does not answer", e);
         } catch (IOException e) {

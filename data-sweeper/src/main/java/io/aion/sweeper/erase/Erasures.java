@@ -40,7 +40,7 @@ final class Erasures {
      * were requested in the meantime.
      */
     void reload() {
-        Optional<Instant> modified = file.modified();
+        Optional<Instant> modified = file.lastModified();
         if (modified.equals(lastModified)) {
             return;
         }
@@ -107,7 +107,7 @@ final class Erasures {
         all = List.copyOf(next);
         try {
             file.write(JsonMapper.shared().writeValueAsString(next));
-            lastModified = file.modified();
+            lastModified = file.lastModified();
         } catch (IOException e) {
             log.error("erasures can't be written down, so a restart forgets them; is the disk full? {}", e.toString());
         }

@@ -76,7 +76,7 @@ record HandlerJournals(Path data) {
         }
         // For a person, search for the ID. For a time range, all data counts as matching, whatever its time.
         Predicate<String> matcher =
-                wanted.person() instanceof Person person ? person.new Search()::foundIn : _ -> wanted.span() != null;
+                wanted.person() instanceof Person person ? person.new Search()::isFoundIn : _ -> wanted.span() != null;
         try (FileChannel file = FileChannel.open(folder.resolve("journal"), READ, WRITE, LinkOption.NOFOLLOW_LINKS)) {
             Contents contents = new Contents(matcher);
             contents.read(file);

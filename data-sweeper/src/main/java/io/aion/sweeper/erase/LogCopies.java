@@ -8,7 +8,7 @@ import io.aion.log.LogReader;
 import io.aion.log.LogReaderSettings;
 import io.aion.log.LogSubscription;
 import io.aion.log.LogUnavailableException;
-import io.aion.log.Start;
+import io.aion.log.LogStart;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.Progress;
 import io.aion.messaging.message.Micros;
@@ -60,14 +60,14 @@ public final class LogCopies {
      */
     Optional<Instant> oldest() throws IOException, InterruptedException {
         try (LogReader reader = new LogReader(address, "data-sweeper oldest copy", READER_SETTINGS);
-                LogSubscription log = reader.open(new Start.Oldest())) {
+                LogSubscription log = reader.open(new LogStart.Oldest())) {
             List<LogEntry> first = log.next(TIMEOUT);
             // Third-party senders set no timestamp, so use the first message that has one. Without any timestamp,
             // assume 1970, which is earlier than every erasure request.
             return first.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Micros.toInstant(first.stream()
-                            .mapToLong(LogEntry::sent)
+                            .mapToLong(LogEntry::sentMicros)
                             .filter(sent -> sent > 0)
                             .findFirst()
                             .orElse(0)));

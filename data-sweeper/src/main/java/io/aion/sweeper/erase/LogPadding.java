@@ -45,7 +45,7 @@ final class LogPadding {
      * RabbitMQ must not drop kanban that are not copied yet.
      */
     void padIfDue(Erasures erasures, RetentionEnforcer retention, Instant now) throws InterruptedException {
-        boolean due = marker.modified()
+        boolean due = marker.lastModified()
                 .filter(date -> Duration.between(date, now).abs().compareTo(INTERVAL) < 0)
                 .isEmpty();
         List<String> open = erasures.open().stream().map(Erasure::id).toList();
@@ -56,12 +56,12 @@ final class LogPadding {
             // The replicator records which kanban each erasure has removed. Let it delete these records for all
             // erasures that are no longer open. The call also tests that the replicator is available: if it throws,
             // nothing is padded.
-            client.post(PersonalDataService.KANBAN_REPLICATOR, LogCalls.FORGET, open, Erased.class);
+            client.post(PersonalDataService.KANBAN_REPLICATOR, LogCalls.DELETE_MARKS_PATH, open, Erased.class);
             if (!open.isEmpty() || !retention.all().isEmpty()) {
                 copies.pad();
             }
             // Set the marker's modification time.
-            marker.modified(now);
+            marker.lastModified(now);
         } catch (IOException e) {
             log.debug("RabbitMQ's log is filled up later", e);
         }

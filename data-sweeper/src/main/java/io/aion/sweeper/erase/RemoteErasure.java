@@ -36,18 +36,18 @@ final class RemoteErasure {
     void erase(Wanted wanted) {
         eraseParked(wanted);
         reasons.attempt(() -> {
-            states += post(PersonalDataService.STATUS_KANBAN, Wanted.RULES, wanted)
+            states += post(PersonalDataService.STATUS_KANBAN, Wanted.RULE_STATES_PATH, wanted)
                     .gone();
             statics += eraseStatics(wanted);
         });
         reasons.attempt(() -> lines +=
-                post(PersonalDataService.AVIS_BACKEND, Wanted.LINES, wanted).gone());
+                post(PersonalDataService.AVIS_BACKEND, Wanted.LOG_LINES_PATH, wanted).gone());
     }
 
     /** Erases only parked kanban, which would otherwise protect their files from deletion. */
     void eraseParked(Wanted wanted) {
         reasons.attempt(() -> parked +=
-                post(PersonalDataService.SERVICE_BROKER, Wanted.PARKED, wanted).gone());
+                post(PersonalDataService.SERVICE_BROKER, Wanted.PARKED_PATH, wanted).gone());
     }
 
     /**
@@ -55,7 +55,7 @@ final class RemoteErasure {
      * The kanban stay until all files are gone, because a retry could not find the files without the kanban.
      */
     private long eraseStatics(Wanted wanted) throws IOException {
-        Erased found = post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC, wanted.asDryRun());
+        Erased found = post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC_KANBAN_PATH, wanted.asDryRun());
         boolean filesGone = true;
         for (String path : data.files(Kanban.empty().withFiles(RuleScope.DATA, found.files()), "")) {
             // Never delete an instance's whole folder, even if a kanban names it.
@@ -67,7 +67,7 @@ final class RemoteErasure {
             return found.gone();
         }
         return filesGone
-                ? post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC, wanted).gone()
+                ? post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC_KANBAN_PATH, wanted).gone()
                 : 0;
     }
 

@@ -79,7 +79,7 @@ final class RetentionEnforcer {
         long[] kanban = {0};
         run.retryReasons()
                 .attempt(() -> kanban[0] = client.post(
-                                PersonalDataService.KANBAN_REPLICATOR, LogCalls.OLD, expired, Erased.class)
+                                PersonalDataService.KANBAN_REPLICATOR, LogCalls.REMOVE_SPAN_PATH, expired, Erased.class)
                         .gone());
         RemoteErasure remote = new RemoteErasure(client, folder, run);
         Wanted wanted = new Wanted(null, expired, expired.to(), List.of(), false);

@@ -53,7 +53,7 @@ public final class KeptFiles {
 
     private Snapshot read() throws IOException {
         // Read the modification time first, so that a concurrent change causes another reload.
-        Optional<Instant> date = file.modified();
+        Optional<Instant> date = file.lastModified();
         return new Snapshot(
                 date,
                 file.read().lines().filter(line -> !line.isEmpty()).collect(Collectors.toCollection(TreeSet::new)));
@@ -62,7 +62,7 @@ public final class KeptFiles {
     /** Reloads the list if the file has changed, because its disk may be mounted after AION starts. */
     private synchronized Snapshot reload() {
         try {
-            if (!file.modified().equals(snapshot.date())) {
+            if (!file.lastModified().equals(snapshot.date())) {
                 snapshot = read();
             }
             return snapshot;
@@ -152,7 +152,7 @@ public final class KeptFiles {
 
     private void write(Set<String> next) throws IOException {
         file.write(String.join("\n", next) + "\n");
-        snapshot = new Snapshot(file.modified(), next);
+        snapshot = new Snapshot(file.lastModified(), next);
     }
 
     /**

@@ -2,7 +2,7 @@ package io.aion.sweeper.files;
 
 import io.aion.services.Fault;
 import io.aion.spring.AtomicFile;
-import io.aion.spring.FollowedFile;
+import io.aion.spring.ReloadableFile;
 import io.aion.sweeper.rules.Database;
 import io.aion.sweeper.rules.RulesFile;
 import io.aion.sweeper.rules.SweepRule;
@@ -19,7 +19,7 @@ public final class RulesSource {
 
     private record Content(List<SweepRule> rules, Optional<Database> database) {}
 
-    private final FollowedFile<Content> file;
+    private final ReloadableFile<Content> file;
 
     /**
      * Starts with the rules that were last in effect.
@@ -28,13 +28,13 @@ public final class RulesSource {
      * @param grace age below which no file is deleted
      */
     public RulesSource(Path file, AtomicFile lastValid, Duration grace) {
-        this.file = new FollowedFile<>(
+        this.file = new ReloadableFile<>(
                 file, lastValid, content -> parse(content, grace), new Content(List.of(), Optional.empty()));
     }
 
-    private static FollowedFile.Answer<Content> parse(byte[] content, Duration grace) {
+    private static ReloadableFile.ParseResult<Content> parse(byte[] content, Duration grace) {
         RulesFile.Parsed parsed = RulesFile.parse(content, grace);
-        return new FollowedFile.Answer<>(
+        return new ReloadableFile.ParseResult<>(
                 parsed.rules().map(rules -> new Content(rules, parsed.database())), parsed.faults());
     }
 

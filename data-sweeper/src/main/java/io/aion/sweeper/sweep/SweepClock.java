@@ -71,9 +71,9 @@ final class SweepClock {
         this.jumpDateFile = new AtomicFile(TrustedTimeFiles.sweeperFile(data).resolveSibling("doubted"));
         this.clock = clock;
         this.steady = steady;
-        Optional<TrustedClock.UntrustedJump> doubt = jumpDateFile.modified().map(date -> new TrustedClock.UntrustedJump(date, storedSinceJump()));
-        this.dates = TrustedClock.forPlausibleDates(trustedFile.modified().or(file::modified), doubt, steady.now());
-        this.unsetDates = new TrustedClock(file.modified(), doubt, steady.now());
+        Optional<TrustedClock.UntrustedJump> doubt = jumpDateFile.lastModified().map(date -> new TrustedClock.UntrustedJump(date, storedSinceJump()));
+        this.dates = TrustedClock.forPlausibleDates(trustedFile.lastModified().or(file::lastModified), doubt, steady.now());
+        this.unsetDates = new TrustedClock(file.lastModified(), doubt, steady.now());
         // Sample the clock now, because a time server may set it before the first sweep.
         now();
         // The clock is not set. Discard the reference times that the client libraries have stored next to their payload
@@ -98,7 +98,7 @@ final class SweepClock {
     /** Reads {@link #sinceJumpFile}. Ignores an impossible value, such as the timestamp of a copied file. */
     private Duration storedSinceJump() {
         return sinceJumpFile
-                .modified()
+                .lastModified()
                 .map(date -> Duration.between(Instant.EPOCH, date))
                 .filter(time -> !time.isNegative() && time.compareTo(TrustedClock.JUMP_GRACE_PERIOD) <= 0)
                 .orElse(Duration.ZERO);
@@ -127,7 +127,7 @@ final class SweepClock {
 
     private static void write(AtomicFile file, Instant date) {
         try {
-            file.modified(date);
+            file.lastModified(date);
         } catch (IOException e) {
             log.debug("the date of {} could not be set", file, e);
         }

@@ -1,6 +1,6 @@
 package io.aion.sweeper.watch;
 
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.spring.AtomicFile;
 import io.aion.sweeper.waiting.LastUses;
 import io.aion.sweeper.waiting.WaitingKanbanIndex;
@@ -41,7 +41,7 @@ final class KanbanCheckpoint {
      * @param unseen when the data-sweeper last missed kanban, as after a gap in the log, in epoch milliseconds. Those
      *     kanban may need any older file
      */
-    record ReadProgress(Position position, long unseen) {}
+    record ReadProgress(LogPosition position, long unseen) {}
 
     /**
      * Loads the checkpoint into an empty index. Throws if the file is missing or corrupt.
@@ -57,7 +57,7 @@ final class KanbanCheckpoint {
             if (version != VERSION && version != WITHOUT_USES) {
                 throw new IOException("it is of another version");
             }
-            ReadProgress progress = new ReadProgress(new Position(data.readLong(), data.readUTF()), data.readLong());
+            ReadProgress progress = new ReadProgress(new LogPosition(data.readLong(), data.readUTF()), data.readLong());
             index.read(data, now);
             if (version == VERSION) {
                 uses.read(data, date);
@@ -92,7 +92,7 @@ final class KanbanCheckpoint {
     }
 
     void commit() throws IOException {
-        AtomicFile.force(tempFile());
+        AtomicFile.fsync(tempFile());
         Files.move(tempFile(), file, StandardCopyOption.ATOMIC_MOVE);
     }
 

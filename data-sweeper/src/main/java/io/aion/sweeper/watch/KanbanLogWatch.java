@@ -8,8 +8,8 @@ import io.aion.log.LogReader;
 import io.aion.log.LogReaderFactory;
 import io.aion.log.LogState;
 import io.aion.log.LogUnavailableException;
-import io.aion.log.Position;
-import io.aion.log.Start;
+import io.aion.log.LogPosition;
+import io.aion.log.LogStart;
 import io.aion.messaging.message.Micros;
 import io.aion.topology.Names;
 import java.time.Clock;
@@ -70,7 +70,7 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
         this.tracked = tracked;
         this.data = data;
         this.clock = clock;
-        reader = readers.reader("data-sweeper", WatchSettings.LOG);
+        reader = readers.createReader("data-sweeper", WatchSettings.LOG);
         follower = new LogFollower(reader, this, clock);
     }
 
@@ -117,10 +117,10 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     }
 
     @Override
-    public Start startPoint() {
+    public LogStart startPoint() {
         return tracked.position()
-                .<Start>map(position -> new Start.After(position, new Start.Oldest()))
-                .orElse(new Start.Now());
+                .<LogStart>map(position -> new LogStart.After(position, new LogStart.Oldest()))
+                .orElse(new LogStart.Now());
     }
 
     @Override
@@ -137,7 +137,7 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     }
 
     @Override
-    public boolean takesBatchesWhole() {
+    public boolean acceptsPackedBatches() {
         return true;
     }
 
@@ -149,18 +149,18 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
         boolean caughtUp = isCaughtUp();
         FileMentions mentions = new FileMentions(data.references());
         for (LogEntry message : entries) {
-            sent = Math.max(sent, message.sent());
+            sent = Math.max(sent, message.sentMicros());
             boolean mayHaveFiles = mayHaveFiles(message, mentions);
             // Once the reader has caught up, a message without files matters only if it may report a tracked kanban as
             // handled.
             if (!caughtUp || mayHaveFiles || tracked.hasWaitingFiles()) {
                 // A message may be a batch, which unpacks to one entry per kanban.
-                for (LogEntry entry : message.unpacked()) {
+                for (LogEntry entry : message.unpack()) {
                     track(entry, mayHaveFiles && mayHaveFiles(entry, mentions), caughtUp);
                 }
             }
         }
-        tracked.readUntil(Position.of(entries.getLast()));
+        tracked.readUntil(LogPosition.of(entries.getLast()));
         if (Math.abs(Micros.now(clock) - sent) < RECENT_MICROS) {
             caughtUpAt = QueuedKanbanState.now();
         } else if (entries.getLast().offset() >= end.offset()) {

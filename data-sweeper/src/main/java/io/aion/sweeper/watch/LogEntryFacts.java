@@ -91,7 +91,7 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
      */
     static Optional<Kanban> kanban(LogEntry entry) {
         try {
-            return Optional.of(entry.content().kanban());
+            return Optional.of(entry.decode().kanban());
         } catch (InvalidKanbanException e) {
             return Optional.empty();
         }

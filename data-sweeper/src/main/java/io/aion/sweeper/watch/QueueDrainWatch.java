@@ -6,7 +6,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.log.LogReader;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.spring.ManagementQueues;
-import io.aion.spring.ManagementQueues.Queue;
+import io.aion.spring.ManagementQueues.QueueStats;
 import io.aion.sweeper.waiting.QueueCount;
 import io.aion.sweeper.waiting.Queues;
 import java.io.IOException;
@@ -87,11 +87,11 @@ final class QueueDrainWatch {
     }
 
     /** Converts a queue's statistics. A queue without statistics counts as not empty. */
-    private static QueueCount count(Queue queue) {
+    private static QueueCount count(QueueStats queue) {
         return new QueueCount(
-                queue.counted() ? queue.ready() + queue.unacknowledged() : 1,
-                queue.left(),
-                queue.counted() && queue.oneConsumer());
+                queue.hasCounts() ? queue.ready() + queue.unacknowledged() : 1,
+                queue.consumed(),
+                queue.hasCounts() && queue.hasSingleActiveConsumer());
     }
 
     /**

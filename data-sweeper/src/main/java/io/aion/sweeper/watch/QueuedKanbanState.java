@@ -1,6 +1,6 @@
 package io.aion.sweeper.watch;
 
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.services.ServicesFile;
 import io.aion.sweeper.waiting.LastUses;
 import io.aion.sweeper.waiting.PathHash;
@@ -36,7 +36,7 @@ final class QueuedKanbanState {
     private final WaitingKanbanIndex index;
     private final LastUses uses = new LastUses();
     private final WallClock wall;
-    private @Nullable Position position;
+    private @Nullable LogPosition position;
     /** The last time at which kanban were missed, in epoch milliseconds. */
     private long unseenBefore;
     /** The progress in the last checkpoint. Null forces the next checkpoint to be written. */
@@ -60,11 +60,11 @@ final class QueuedKanbanState {
     }
 
     /** Returns the position up to which the log was read. */
-    synchronized Optional<Position> position() {
+    synchronized Optional<LogPosition> position() {
         return Optional.ofNullable(position);
     }
 
-    synchronized void readUntil(Position last) {
+    synchronized void readUntil(LogPosition last) {
         position = last;
     }
 

@@ -91,9 +91,9 @@ class ErasureAttemptTest {
         server.createContext("/", call -> {
             byte[] asked = call.getRequestBody().readAllBytes();
             Object answer = new Erased(0, "");
-            if (call.getRequestURI().getPath().equals(LogCalls.FIND)) {
+            if (call.getRequestURI().getPath().equals(LogCalls.FIND_PATH)) {
                 answer = found;
-            } else if (call.getRequestURI().getPath().equals(LogCalls.TAKE)) {
+            } else if (call.getRequestURI().getPath().equals(LogCalls.MARK_PATH)) {
                 noted.add(JsonMapper.shared().readValue(asked, LogCalls.Chosen.class));
             }
             byte[] said = JsonMapper.shared().writeValueAsBytes(answer);
@@ -131,7 +131,7 @@ class ErasureAttemptTest {
                     .tried(CLOCK.instant(), Set.of("scrapped"), ErasedCounts.NOTHING, List.of("more"), List.of())
                     .reopened("another reason");
             ErasureAttempt attempt = new ErasureAttempt(
-                    new ErasureClient(keeper -> Optional.of(address), ApiToken.of(new AionHome(home))),
+                    new ErasureClient(keeper -> Optional.of(address), ApiToken.readOrCreate(new AionHome(home))),
                     new FileEraser(
                             home,
                             new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))),

@@ -33,7 +33,7 @@ class ErasureTest {
         assertThat(Person.of(asked(one).key(), "4711", List.of()).hash())
                 .isNotEqualTo(asked(two).hash());
         for (Erasure erasure : List.of(one, two)) {
-            assertThat(asked(erasure).new Search().foundIn(Map.of("person", 4711)))
+            assertThat(asked(erasure).new Search().isFoundIn(Map.of("person", 4711)))
                     .isTrue();
             assertThat(erasure.isKeyLost(DEVICE)).isFalse();
             assertThat(erasure.isKeyLost("another device")).isTrue();
@@ -55,7 +55,7 @@ class ErasureTest {
     @Test
     void whatAnEarlierVersionHasNotedIsStillFound() {
         Erasure earlier = erasure("one", DEVICE);
-        assertThat(asked(earlier).new Search().foundIn(Map.of("person", "4711")))
+        assertThat(asked(earlier).new Search().isFoundIn(Map.of("person", "4711")))
                 .isTrue();
         assertThat(earlier.isKeyLost(DEVICE)).isFalse();
         assertThat(earlier.isKeyLost("another device")).isTrue();

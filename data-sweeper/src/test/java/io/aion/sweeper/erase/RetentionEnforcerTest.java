@@ -69,7 +69,7 @@ class RetentionEnforcerTest {
         return new RetentionEnforcer(
                 new FormerServices(new AtomicFile(home.resolve("Data/.sweeper/personal"))),
                 new FileEraser(home, kept, waiting, () -> DatabasePaths.NOTHING, Duration.ofMinutes(1), clock),
-                new ErasureClient(keeper -> Optional.empty(), ApiToken.of(new AionHome(home))),
+                new ErasureClient(keeper -> Optional.empty(), ApiToken.readOrCreate(new AionHome(home))),
                 new DataPaths(home),
                 clock);
     }

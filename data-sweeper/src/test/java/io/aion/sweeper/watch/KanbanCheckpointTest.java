@@ -2,7 +2,7 @@ package io.aion.sweeper.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.sweeper.waiting.Delays;
 import io.aion.sweeper.waiting.LastUses;
 import io.aion.sweeper.waiting.Queues;
@@ -21,7 +21,7 @@ class KanbanCheckpointTest {
 
     private static final long DATE = 1_800_000_000_000L;
     private static final KanbanCheckpoint.ReadProgress PAGE =
-            new KanbanCheckpoint.ReadProgress(new Position(7, "k"), 5);
+            new KanbanCheckpoint.ReadProgress(new LogPosition(7, "k"), 5);
 
     private static WaitingKanbanIndex waiting() {
         return new WaitingKanbanIndex(new Queues(new Delays(10, 10), new TargetQueues(0)), path -> {});

@@ -27,7 +27,7 @@ class KanbanLogWatchTest {
         Clock clock = Clock.systemUTC();
         // It is told what comes, and never connects.
         try (KanbanLogWatch watch = new KanbanLogWatch(
-                LogReaderFactory.separate(new BrokerAddress("amqp://guest:guest@127.0.0.1:1/none")),
+                LogReaderFactory.unshared(new BrokerAddress("amqp://guest:guest@127.0.0.1:1/none")),
                 new QueuedKanbanState(WatchSettings.DEFAULT, clock),
                 new DataPaths(home),
                 clock)) {

@@ -105,7 +105,7 @@ abstract class WatchScene {
                 home.resolve("Data/.sweeper/waiting"),
                 home.resolve("config/services.yml"),
                 where,
-                LogReaderFactory.separate(where),
+                LogReaderFactory.unshared(where),
                 URI.create(host.management()),
                 SETTINGS,
                 CLOCK);

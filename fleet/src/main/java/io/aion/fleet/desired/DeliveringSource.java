@@ -93,11 +93,11 @@ public final class DeliveringSource implements ServicesSource {
             lock.lock();
             store.add(manifest);
             for (ProgramFile file : manifest.files()) {
-                if (!store.has(file)) {
+                if (!store.hasContent(file)) {
                     Files.write(
-                            ProgramStore.partial(store.file(file.hash())),
+                            ProgramStore.partialPath(store.contentPath(file.hash())),
                             Objects.requireNonNull(contents.get(file.path())));
-                    store.accept(file);
+                    store.verifyAndCommit(file);
                 }
             }
             List<FileStep> steps = delivered.plan(manifest.files(), referenced);

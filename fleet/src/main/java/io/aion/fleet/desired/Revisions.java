@@ -90,21 +90,21 @@ final class Revisions {
 
     /** Returns whether this text is the revision in effect. */
     boolean isInEffect(byte[] content) {
-        return RevisionHistory.inEffect(folder)
+        return RevisionHistory.nameInEffect(folder)
                 .filter(id -> id.endsWith(hashSuffix(content)))
                 .isPresent();
     }
 
     /** Returns the revision in effect and the pending ones, oldest first. */
     List<Revision> currentAndPending() throws IOException {
-        String first = RevisionHistory.inEffect(folder).orElse("");
+        String first = RevisionHistory.nameInEffect(folder).orElse("");
         return list().reversed().stream()
                 .filter(revision -> revision.id().compareTo(first) >= 0)
                 .toList();
     }
 
     Optional<byte[]> content(String id) throws IOException {
-        if (!ServicesView.REVISION.matcher(id).matches()) {
+        if (!ServicesView.REVISION_NAME.matcher(id).matches()) {
             return Optional.empty();
         }
         try {
@@ -160,7 +160,7 @@ final class Revisions {
             if (newest.isPresent() && Arrays.equals(newest.get(), content)) {
                 storePart(all.getFirst().id(), ownPart);
                 if (!pending) {
-                    Files.deleteIfExists(folder.resolve(all.getFirst().id() + ServicesView.PENDING));
+                    Files.deleteIfExists(folder.resolve(all.getFirst().id() + ServicesView.PENDING_SUFFIX));
                 }
                 return;
             }
@@ -170,7 +170,7 @@ final class Revisions {
         // Write the part first, so that other services never see the revision without it, even after a crash.
         storePart(id, ownPart);
         if (pending) {
-            AtomicFile.shared(folder.resolve(id + ServicesView.PENDING)).write(new byte[0]);
+            AtomicFile.shared(folder.resolve(id + ServicesView.PENDING_SUFFIX)).write(new byte[0]);
         }
         AtomicFile.shared(folder.resolve(id)).write(content);
         AtomicFile.shared(folder.resolve(id + AUTHOR_SUFFIX))
@@ -182,7 +182,7 @@ final class Revisions {
             Files.deleteIfExists(folder.resolve(old.id() + AUTHOR_SUFFIX));
             Files.deleteIfExists(folder.resolve(old.id()));
             storePart(old.id(), Optional.empty());
-            Files.deleteIfExists(folder.resolve(old.id() + ServicesView.PENDING));
+            Files.deleteIfExists(folder.resolve(old.id() + ServicesView.PENDING_SUFFIX));
         }
     }
 
@@ -191,7 +191,7 @@ final class Revisions {
     }
 
     private void storePart(String id, Optional<String> part) throws IOException {
-        Path file = folder.resolve(id + ServicesView.OWN_PART);
+        Path file = folder.resolve(id + ServicesView.OWN_PART_SUFFIX);
         if (part.isEmpty()) {
             Files.deleteIfExists(file);
             return;
@@ -214,7 +214,7 @@ final class Revisions {
 
     private static Optional<Revision> read(Path file) {
         String name = file.getFileName().toString();
-        Matcher matcher = ServicesView.REVISION.matcher(name);
+        Matcher matcher = ServicesView.REVISION_NAME.matcher(name);
         if (!matcher.matches()) {
             return Optional.empty();
         }

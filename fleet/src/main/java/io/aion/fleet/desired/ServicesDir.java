@@ -101,7 +101,7 @@ public record ServicesDir(Path folder, Path home, boolean local) {
         missing.keySet().removeIf(name -> !local && !ProgramFolders.isInServicesDir(name));
         missing.values()
                 .removeIf(id -> !ProgramPins.VERSION_ID.matcher(String.valueOf(id)).matches()
-                        || Files.isDirectory(new ProgramStore(home).version(id)));
+                        || Files.isDirectory(new ProgramStore(home).versionPath(id)));
         return missing;
     }
 

@@ -28,14 +28,14 @@ final class DiskSpaceTroubles {
         List<DeviceTrouble> alerts = new ArrayList<>();
         room.overflows().forEach(entry -> alerts.add(ofOverflow(entry)));
         room.full()
-                .forEach((receiver, blindAlarms) -> alerts.add(PipelineTrouble.FULL.about(
+                .forEach((receiver, blindAlarms) -> alerts.add(PipelineTrouble.FULL.createAlert(
                         receiver,
                         "its disk buffer is full"
                                 + (blindAlarms.isEmpty()
                                         ? ""
                                         : ". These alarms are blind: " + String.join(", ", blindAlarms)))));
         if (!room.lowDisk().isEmpty()) {
-            alerts.add(PipelineTrouble.DISK_LOW.about("", room.lowDisk()));
+            alerts.add(PipelineTrouble.DISK_LOW.createAlert("", room.lowDisk()));
         }
         room.spills().stream()
                 .filter(entry -> entry.ended() == null)
@@ -45,7 +45,7 @@ final class DiskSpaceTroubles {
         for (Spilled entry : room.spills()) {
             if (entry.ended() instanceof Instant ended && entry.dropped() instanceof Dropped dropped) {
                 alerts.add(PipelineTrouble.DROPPED
-                        .about(entry.receiver(), dropped.describe())
+                        .createAlert(entry.receiver(), dropped.describe())
                         .withStart(ended.toString()));
             }
         }
@@ -74,7 +74,7 @@ final class DiskSpaceTroubles {
                 .orElseThrow();
         List<DeviceTrouble> alerts = new ArrayList<>();
         alerts.add(PipelineTrouble.SPILL
-                .about(
+                .createAlert(
                         receiver,
                         kanban + " kanban wait on disk"
                                 + hours.map(left -> "; " + describeTimeLeft(left))
@@ -85,7 +85,7 @@ final class DiskSpaceTroubles {
                 .map(Spilled::dropped)
                 .filter(Objects::nonNull)
                 .reduce(Dropped::plus)
-                .ifPresent(dropped -> alerts.add(PipelineTrouble.DROPS.about(receiver, dropped.describe())));
+                .ifPresent(dropped -> alerts.add(PipelineTrouble.DROPS.createAlert(receiver, dropped.describe())));
         return alerts;
     }
 

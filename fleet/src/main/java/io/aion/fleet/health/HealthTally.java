@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class HealthTally {
 
     private static final int MAX_SERVICES = 200;
-    private static final DeviceTrouble HEALTHY = PipelineTrouble.NONE.about("", "");
+    private static final DeviceTrouble HEALTHY = PipelineTrouble.NONE.createAlert("", "");
 
     private final Map<String, Tally> services = new HashMap<>();
     /** The previous dead-letter counts. Null until first read, so that old dead letters do not count as new. */
@@ -34,7 +34,7 @@ final class HealthTally {
 
     private long deadLettered;
     private long lastDeadAt = -Troubles.RECENT_MS;
-    private DeviceTrouble deadLetterAlert = PipelineTrouble.GIVES_UP.about("", "");
+    private DeviceTrouble deadLetterAlert = PipelineTrouble.GIVES_UP.createAlert("", "");
     private DeviceTrouble worstAlert = HEALTHY;
     private long worstSince;
 
@@ -135,7 +135,7 @@ final class HealthTally {
                 tally.deadLettered += lastParked == null ? 0 : growth;
                 if (growth > maxGrowth) {
                     maxGrowth = growth;
-                    deadLetterAlert = PipelineTrouble.GIVES_UP.about(
+                    deadLetterAlert = PipelineTrouble.GIVES_UP.createAlert(
                             entry.getKey(), entry.getValue().reason());
                 }
             }
@@ -152,7 +152,7 @@ final class HealthTally {
         DeviceTrouble trouble = pipelineAlerts.stream()
                 .filter(alert -> alert.subject().equals(worst.service()))
                 .findFirst()
-                .orElse(PipelineTrouble.NONE.about("", worst.reason()));
+                .orElse(PipelineTrouble.NONE.createAlert("", worst.reason()));
         return new WorkerHealth.Service(
                 worst.service(),
                 worst.state(),

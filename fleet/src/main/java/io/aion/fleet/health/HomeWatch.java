@@ -61,7 +61,7 @@ public final class HomeWatch {
             return;
         }
         sampledAt = now;
-        List<Notices.Notice> all = notices.all();
+        List<Notices.Notice> all = notices.readAll();
         firstSeen.keySet().retainAll(all);
         for (Notices.Notice notice : all) {
             if (trouble(notice).kind().isEvent()
@@ -89,15 +89,15 @@ public final class HomeWatch {
      */
     public synchronized List<DeviceTrouble> troubles(HealthFacts.Board board) {
         List<DeviceTrouble> alerts = new ArrayList<>();
-        notices.all().forEach(notice -> alerts.add(trouble(notice)));
-        String readOnly = ReadOnlyDisk.problem(folder);
+        notices.readAll().forEach(notice -> alerts.add(trouble(notice)));
+        String readOnly = ReadOnlyDisk.findProblem(folder);
         if (!readOnly.isEmpty()) {
-            alerts.add(PipelineTrouble.READ_ONLY.about("", readOnly));
+            alerts.add(PipelineTrouble.READ_ONLY.createAlert("", readOnly));
         }
         if (disk.filter(BlockDevice::isCard).isPresent()
                 && writes.exceedsLimit()
                 && writes.bytesPerDay() instanceof Long bytes) {
-            alerts.add(PipelineTrouble.WEAR.about(
+            alerts.add(PipelineTrouble.WEAR.createAlert(
                     "",
                     Math.round(bytes / 1e9) + " GB a day are written to "
                             + disk.get().name() + ". " + WearAdvice.of(file.get(), board)));
@@ -113,7 +113,7 @@ public final class HomeWatch {
         String[] name = notice.name().split("\\.", 2);
         PipelineTrouble kind = PipelineTrouble.ofCode(name[0]);
         String subject = kind == PipelineTrouble.OTHER ? notice.name() : name.length > 1 ? name[1] : "";
-        return kind.about(subject, notice.text()).withStart(notice.written().toString());
+        return kind.createAlert(subject, notice.text()).withStart(notice.writtenAt().toString());
     }
 
     /**

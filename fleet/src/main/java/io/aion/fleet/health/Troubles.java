@@ -149,70 +149,70 @@ final class Troubles {
                         .toList();
                 double affected = Collections.frequency(kinds, kind);
                 double number = worst.number();
-                alerts.add(kind.about(name, worst.reason())
+                alerts.add(kind.createAlert(name, worst.reason())
                         .withCause(worst.cause(), worst.cure())
                         .withFigures(
                                 Map.of("number", number, "affected", affected, "instances", (double) kinds.size())));
             } else if (facts.board().traffic().stream()
                     .anyMatch(one -> one.growing() && one.service().equals(name))) {
-                alerts.add(PipelineTrouble.BEHIND.about(name, ""));
+                alerts.add(PipelineTrouble.BEHIND.createAlert(name, ""));
             }
         }
     }
 
     private void checkBroker(HealthFacts.Broker broker) {
-        addIf(!broker.blocked().isEmpty(), PipelineTrouble.BLOCKED.about("", broker.blocked()));
-        addIf(!broker.fileError().isEmpty(), PipelineTrouble.REFUSED_FILE.about("", broker.fileError()));
+        addIf(!broker.blocked().isEmpty(), PipelineTrouble.BLOCKED.createAlert("", broker.blocked()));
+        addIf(!broker.fileError().isEmpty(), PipelineTrouble.REFUSED_FILE.createAlert("", broker.fileError()));
         if (broker.rollout() instanceof HealthFacts.StoppedRollout(String summary, Instant at)) {
-            alerts.add(PipelineTrouble.ROLLOUT.about("", summary).withStart(at.toString()));
+            alerts.add(PipelineTrouble.ROLLOUT.createAlert("", summary).withStart(at.toString()));
         }
         for (HealthFacts.Worker worker : broker.workers()) {
             String name = worker.name();
             if (worker.state().equals("away") || worker.ageMs() > UNREACHABLE_MS) {
                 alerts.add(PipelineTrouble.AWAY
-                        .about("", "its master receives no reports from it")
-                        .onWorker(name));
+                        .createAlert("", "its master receives no reports from it")
+                        .withWorker(name));
             } else {
                 addIf(
                         NO_PART_STATES.contains(worker.state()),
-                        PipelineTrouble.NO_PART.about("", worker.why()).onWorker(name));
-                worker.troubles().forEach(one -> alerts.add(one.onWorker(name)));
+                        PipelineTrouble.NO_PART.createAlert("", worker.why()).withWorker(name));
+                worker.troubles().forEach(one -> alerts.add(one.withWorker(name)));
             }
         }
     }
 
     private void checkLiveStatus(HealthFacts.Board board, Map<String, HealthFacts.Parked> parked) {
-        addIf(board.lostAgoMs() instanceof Long ago && ago < RECENT_MS, PipelineTrouble.LOST.about("", ""));
+        addIf(board.lostAgoMs() instanceof Long ago && ago < RECENT_MS, PipelineTrouble.LOST.createAlert("", ""));
         if (board.uncountedMs() instanceof Long silence && silence >= UNCOUNTED_MS) {
-            alerts.add(PipelineTrouble.UNKNOWN.about("RabbitMQ", "it does not report its queue lengths"));
+            alerts.add(PipelineTrouble.UNKNOWN.createAlert("RabbitMQ", "it does not report its queue lengths"));
         }
-        addIf(!board.redisWorks(), PipelineTrouble.UNKNOWN.about("Redis", "the state of the rules can't be saved"));
+        addIf(!board.redisWorks(), PipelineTrouble.UNKNOWN.createAlert("Redis", "the state of the rules can't be saved"));
         for (HealthFacts.MissedCycle cycle : board.cycles()) {
             String reason = cycle.onTime() + " % are on time, and the goal is " + cycle.goal() + " %";
             alerts.add(PipelineTrouble.CYCLE
-                    .about(cycle.service(), reason)
+                    .createAlert(cycle.service(), reason)
                     .withCause(cycle.cause(), "")
                     .withFigures(Map.of("onTime", cycle.onTime(), "goal", cycle.goal())));
         }
         String hint = "'aionctl dead list' shows ";
-        addIf(board.parked() > 0 && parked.isEmpty(), PipelineTrouble.DEAD.about("", hint + board.parked()));
+        addIf(board.parked() > 0 && parked.isEmpty(), PipelineTrouble.DEAD.createAlert("", hint + board.parked()));
         parked.forEach((name, letters) -> alerts.add(
-                PipelineTrouble.DEAD.about(name, hint + letters.count() + ". The last reason: " + letters.reason())));
+                PipelineTrouble.DEAD.createAlert(name, hint + letters.count() + ". The last reason: " + letters.reason())));
     }
 
     private void checkOtherServices(HealthFacts facts) {
-        facts.silent().forEach((service, why) -> alerts.add(PipelineTrouble.UNKNOWN.about(service, why)));
+        facts.silent().forEach((service, why) -> alerts.add(PipelineTrouble.UNKNOWN.createAlert(service, why)));
         for (var pages : List.of(facts.avis().pageProblems(), facts.broker().refusedPages())) {
-            pages.forEach((page, why) -> alerts.add(PipelineTrouble.PAGE.about("page " + page, why)));
+            pages.forEach((page, why) -> alerts.add(PipelineTrouble.PAGE.createAlert("page " + page, why)));
         }
         if (facts.log() instanceof HealthFacts.Log(long seconds, String message) && !message.isEmpty()) {
-            alerts.add(PipelineTrouble.LOG_BEHIND.about("", message).withFigures(Map.of("seconds", (double) seconds)));
+            alerts.add(PipelineTrouble.LOG_BEHIND.createAlert("", message).withFigures(Map.of("seconds", (double) seconds)));
         }
         if (facts.disk().staysAtPercent() instanceof Double percent) {
             String reason = "the rules of the data-sweeper delete too few files";
-            alerts.add(PipelineTrouble.DISK.about("", reason).withFigures(Map.of("percent", percent)));
+            alerts.add(PipelineTrouble.DISK.createAlert("", reason).withFigures(Map.of("percent", percent)));
         } else if (facts.disk().hoursUntilFull() instanceof Double hours && hours <= HOURS_OF_WARNING) {
-            alerts.add(PipelineTrouble.DISK_FILLS.about("", "").withFigures(Map.of("hours", hours)));
+            alerts.add(PipelineTrouble.DISK_FILLS.createAlert("", "").withFigures(Map.of("hours", hours)));
         }
     }
 

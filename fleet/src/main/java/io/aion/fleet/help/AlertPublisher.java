@@ -66,7 +66,7 @@ public record AlertPublisher(BrokerAddress address, ManagementQueues management,
         channel.basicPublish(target.exchange(), target.routingKey(), properties.apply(""), body);
         channel.waitForConfirmsOrDie(TIMEOUT_MS);
         // Also send a copy to the message history, without waiting for a confirm.
-        channel.basicPublish("", Names.LOG_STREAM, DirectCopy.of(properties.apply(ManualAction.SERVICE), target.exchange()), body);
+        channel.basicPublish("", Names.LOG_STREAM, DirectCopy.withTarget(properties.apply(ManualAction.SERVICE), target.exchange()), body);
     }
 
     /**

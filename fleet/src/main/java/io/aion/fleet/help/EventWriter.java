@@ -1,7 +1,7 @@
 package io.aion.fleet.help;
 
 import io.aion.fleet.help.EventPlan.DueEvent;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +42,7 @@ public record EventWriter(Clock clock) implements Consumer<DueEvent> {
         try {
             String namespace = read("namespace");
             String url = apiServer() + "/api/v1/namespaces/" + namespace + "/events";
-            try (ServiceAnswer response = new ServiceRequest("POST", url, TIMEOUT)
+            try (ServiceResponse response = new ServiceRequest("POST", url, TIMEOUT)
                     .tls(clusterSocketFactory())
                     .header("Authorization", "Bearer " + read("token"))
                     .json(event(due, namespace))

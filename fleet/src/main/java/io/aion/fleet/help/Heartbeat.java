@@ -37,7 +37,7 @@ final class Heartbeat {
         if (now >= dueAt || !url.equals(lastUrl)) {
             lastUrl = url;
             try {
-                failure = url.isEmpty() ? "" : call(secrets.fill(url, new ArrayList<>()));
+                failure = url.isEmpty() ? "" : call(secrets.substitute(url, new ArrayList<>()));
             } catch (IOException e) {
                 failure = String.valueOf(e.getMessage());
             }

@@ -101,7 +101,7 @@ public final class FolderApply {
         List<ProgramFile> offered = new ArrayList<>();
         Map<String, String> pins = ProgramPins.read(text);
         if (!upload.isEmpty()) {
-            offered.addAll(store.manifest(upload)
+            offered.addAll(store.readManifest(upload)
                     .orElseThrow(() -> new IOException("AION has no upload " + upload + "; apply the file again"))
                     .files());
         } else if (DevicePart.masterOf(text).isPresent()) {
@@ -131,7 +131,7 @@ public final class FolderApply {
     }
 
     private List<ProgramFile> files(String id) throws IOException {
-        return store.manifest(id).map(ProgramManifest::files).orElse(List.of());
+        return store.readManifest(id).map(ProgramManifest::files).orElse(List.of());
     }
 
     private static Applied withFileSteps(Applied applied, List<FileStep> steps) {

@@ -105,7 +105,7 @@ final class WorkerActivity {
                 .filter(worker -> worker.getValue().change().upgrades())
                 .flatMap(worker -> Optional.ofNullable(connected.get(worker.getKey()))
                         .flatMap(report -> report.file()
-                                .upgradeFault(worker.getValue().change().after()))
+                                .upgradeError(worker.getValue().change().after()))
                         .map(fault -> worker.getKey() + " " + fault)
                         .stream())
                 .findFirst();

@@ -145,7 +145,7 @@ public record WorkerStatus(
                     "it takes no file from here now. To allow it, run there: aionctl device allow "
                             + worker.master().name() + " --manage");
         }
-        if (report.file().upgradeFault(part.file()).orElse(null) instanceof String fault) {
+        if (report.file().upgradeError(part.file()).orElse(null) instanceof String fault) {
             return new Decision(State.REFUSED, "it " + fault, true);
         }
         // Keep resending a refused part, because the cause, such as a full disk, may go away.

@@ -173,16 +173,16 @@ public final class DeliveredFiles {
     }
 
     private void stage(ProgramFile file) throws IOException {
-        if (!store.has(file)) {
+        if (!store.hasContent(file)) {
             throw new IOException("AION does not have the content of " + file.path() + "; apply its folder again");
         }
         store.requireSpace(file.size());
         Path staged = staged(file);
         Files.createDirectories(Objects.requireNonNull(staged.getParent()));
-        Files.copy(store.file(file.hash()), staged, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(store.contentPath(file.hash()), staged, StandardCopyOption.REPLACE_EXISTING);
         Files.setPosixFilePermissions(
                 staged, PosixFilePermissions.fromString(file.executable() ? "rwxrwxr-x" : "rw-rw-r--"));
-        AtomicFile.force(staged);
+        AtomicFile.fsync(staged);
     }
 
     private void commit(FileStep step, Map<String, ProgramFile> next) throws IOException {
@@ -191,7 +191,7 @@ public final class DeliveredFiles {
         switch (step.action()) {
             case ADD, REPLACE -> {
                 Files.move(staged(file), target, StandardCopyOption.ATOMIC_MOVE);
-                AtomicFile.force(target.resolveSibling("."));
+                AtomicFile.fsync(target.resolveSibling("."));
                 next.put(file.path(), file);
             }
             case DELETE -> {
@@ -220,7 +220,7 @@ public final class DeliveredFiles {
 
     /** Returns the installed files, and reloads the list if another service broker has changed it. */
     private synchronized Map<String, ProgramFile> delivered() {
-        Optional<Instant> date = listFile.modified();
+        Optional<Instant> date = listFile.lastModified();
         if (!date.equals(readAt)) {
             Map<String, ProgramFile> files = new TreeMap<>();
             try {

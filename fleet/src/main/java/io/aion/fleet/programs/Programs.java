@@ -127,7 +127,7 @@ public final class Programs {
     /** Deletes all versions except the given ones and those stored or fetched after {@code cutoff}. */
     public void sweep(Set<String> ids, Instant cutoff) throws IOException {
         synchronized (storeLock) {
-            store.sweep(ids, cutoff);
+            store.deleteUnused(ids, cutoff);
         }
     }
 
@@ -169,13 +169,13 @@ public final class Programs {
     private void store(Path folder, ProgramManifest manifest) throws IOException {
         store.add(manifest);
         for (ProgramFile file : manifest.files()) {
-            if (!store.has(file)) {
+            if (!store.hasContent(file)) {
                 store.requireSpace(file.size());
                 Files.copy(
                         folder.resolve(file.path()),
-                        ProgramStore.partial(store.file(file.hash())),
+                        ProgramStore.partialPath(store.contentPath(file.hash())),
                         StandardCopyOption.REPLACE_EXISTING);
-                if (!store.accept(file)) {
+                if (!store.verifyAndCommit(file)) {
                     throw new IOException(file.path() + " changed while AION read it");
                 }
             }

@@ -4,7 +4,7 @@ import io.aion.fleet.health.HealthSource;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.OpenPath;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public final class DeviceApi implements HealthSource {
             return LinkAnswer.failed(400, "a call to another device needs a plain path below /api/");
         }
         long deadline = System.nanoTime() + timeout.toNanos();
-        try (ServiceAnswer answer = request(call, timeout).send()) {
+        try (ServiceResponse answer = request(call, timeout).send()) {
             if (answer.header("Content-Type").orElse("").startsWith("text/event-stream")) {
                 return LinkAnswer.failed(400, "events do not cross to another device; ask again and again instead");
             }

@@ -177,7 +177,7 @@ final class PartInstaller implements AutoCloseable {
             ProgramFetch fetch = new ProgramFetch(store, master, program.getValue());
             try {
                 // Two folders may have the same content.
-                if (!Files.isDirectory(store.version(program.getValue()))) {
+                if (!Files.isDirectory(store.versionPath(program.getValue()))) {
                     new ProgramUnpacker(store)
                             .unpack(fetch.run(), file.get().programs().getOrDefault(folder, ""));
                     LOG.info("the folder {} is here; {} bytes came from the master", folder, fetch.received());

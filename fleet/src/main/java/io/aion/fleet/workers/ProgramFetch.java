@@ -71,7 +71,7 @@ final class ProgramFetch {
      * @throws IOException with a message for the operator, if that fails
      */
     ProgramManifest run() throws IOException, InterruptedException {
-        Optional<ProgramManifest> stored = store.manifest(id);
+        Optional<ProgramManifest> stored = store.readManifest(id);
         ProgramManifest manifest = stored.isPresent() ? stored.get() : fetchManifest();
         store.add(manifest);
         List<ProgramFile> files = manifest.files();
@@ -80,7 +80,7 @@ final class ProgramFetch {
         long bytes = 0;
         for (int number = 0; number < files.size(); number++) {
             ProgramFile file = files.get(number);
-            if (seen.add(file.hash()) && !store.has(file)) {
+            if (seen.add(file.hash()) && !store.hasContent(file)) {
                 missing.add(number);
                 bytes += file.size() - resumeOffset(file);
             }
@@ -146,7 +146,7 @@ final class ProgramFetch {
             if (from + length < file.size() && piece.length == requested) {
                 break;
             }
-            if (!store.accept(file)) {
+            if (!store.verifyAndCommit(file)) {
                 throw hashMismatch(file.path());
             }
             from = 0;
@@ -165,7 +165,7 @@ final class ProgramFetch {
     }
 
     private Path partial(ProgramFile file) {
-        return ProgramStore.partial(store.file(file.hash()));
+        return ProgramStore.partialPath(store.contentPath(file.hash()));
     }
 
     /**

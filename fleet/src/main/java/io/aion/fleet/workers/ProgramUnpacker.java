@@ -53,18 +53,18 @@ final class ProgramUnpacker {
      * @param earlierId the running version of the same folder; empty for none
      */
     void unpack(ProgramManifest manifest, String earlierId) throws IOException {
-        Path version = store.version(manifest.id());
-        Path partial = ProgramStore.partial(version);
+        Path version = store.versionPath(manifest.id());
+        Path partial = ProgramStore.partialPath(version);
         FileSystemUtils.deleteRecursively(partial);
         store.requireSpace(manifest.files().stream()
                 .filter(file -> !isHardLinked(file))
                 .mapToLong(ProgramFile::size)
                 .sum());
-        Path earlier = store.version(earlierId);
+        Path earlier = store.versionPath(earlierId);
         Set<ProgramFile> unchanged = Set.copyOf(
                 earlierId.isEmpty()
                         ? List.of()
-                        : store.manifest(earlierId).map(ProgramManifest::files).orElse(List.of()));
+                        : store.readManifest(earlierId).map(ProgramManifest::files).orElse(List.of()));
         FileTime now = FileTime.from(Instant.now());
         Set<Path> folders = new TreeSet<>(Set.of(Files.createDirectories(partial)));
         for (ProgramFile file : manifest.files()) {
@@ -85,21 +85,21 @@ final class ProgramUnpacker {
                     cloneEnvironment(environment, folder.resolve(name), earlier, version);
                 }
             }
-            AtomicFile.force(folder);
+            AtomicFile.fsync(folder);
         }
-        ProgramStore.complete(version);
+        ProgramStore.commit(version);
     }
 
     private void write(ProgramFile file, Path target, FileTime modified) throws IOException {
         if (isHardLinked(file)) {
-            Files.createLink(target, store.file(file.hash()));
+            Files.createLink(target, store.contentPath(file.hash()));
             return;
         }
-        Files.copy(store.file(file.hash()), target);
+        Files.copy(store.contentPath(file.hash()), target);
         Files.setPosixFilePermissions(
                 target, PosixFilePermissions.fromString(file.executable() ? "rwxr-xr-x" : "rw-r--r--"));
         Files.setLastModifiedTime(target, modified);
-        AtomicFile.force(target);
+        AtomicFile.fsync(target);
     }
 
     private static boolean isHardLinked(ProgramFile file) {
@@ -126,7 +126,7 @@ final class ProgramUnpacker {
                             .replace(String.valueOf(earlier.getFileName()), String.valueOf(version.getFileName()));
                     Files.writeString(target, text, StandardCharsets.ISO_8859_1);
                     Files.setPosixFilePermissions(target, Files.getPosixFilePermissions(source));
-                    AtomicFile.force(target);
+                    AtomicFile.fsync(target);
                 } else {
                     Files.createLink(target, source);
                 }

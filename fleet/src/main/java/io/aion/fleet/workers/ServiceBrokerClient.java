@@ -2,7 +2,7 @@ package io.aion.fleet.workers;
 
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.FileStatus;
@@ -90,7 +90,7 @@ public final class ServiceBrokerClient {
     private JsonNode call(ServiceRequest request) throws IOException, InterruptedException {
         int status;
         JsonNode body;
-        try (ServiceAnswer answer = request.send()) {
+        try (ServiceResponse answer = request.send()) {
             status = answer.status();
             body = JsonMapper.shared().readTree(answer.body());
         } catch (IOException | RuntimeException e) {

@@ -11,31 +11,31 @@ import org.junit.jupiter.api.Test;
 
 class EventPlanTest {
 
-    private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.about("press", "no image");
+    private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.createAlert("press", "no image");
 
     private final EventPlan plan = new EventPlan();
 
     @Test
     void aTroubleIsAnEventWhenItHasSettledBeforeThatExpiresAndWhenItEnds() {
-        assertThat(at(0, DOWN, PipelineTrouble.UNKNOWN.about("Redis", ""))).isEmpty();
+        assertThat(at(0, DOWN, PipelineTrouble.UNKNOWN.createAlert("Redis", ""))).isEmpty();
         assertThatIllegalStateException()
                 .isThrownBy(() -> plan.update(List.of(DOWN), 20_000, _ -> {
                     throw new IllegalStateException("no API server");
                 }));
         assertThat(at(30, DOWN)).containsExactly("Down: press is down. no image. See: aionctl explain press");
-        assertThat(at(40, PipelineTrouble.CRASHING.about("press", ""))).isEmpty();
+        assertThat(at(40, PipelineTrouble.CRASHING.createAlert("press", ""))).isEmpty();
         assertThat(at(3_500, DOWN)).hasSize(1);
         assertThat(at(3_510)).containsExactly("Cleared: Over: press is down");
     }
 
     @Test
     void eachRefusedFileIsAnEventAtOnce() {
-        assertThat(at(0, PipelineTrouble.REFUSED_FILE.about("", "line 3")))
+        assertThat(at(0, PipelineTrouble.REFUSED_FILE.createAlert("", "line 3")))
                 .singleElement()
                 .asString()
                 .startsWith("RefusedFile");
-        assertThat(at(30, PipelineTrouble.REFUSED_FILE.about("", "line 3"))).isEmpty();
-        assertThat(at(40, PipelineTrouble.REFUSED_FILE.about("", "line 7"))).hasSize(1);
+        assertThat(at(30, PipelineTrouble.REFUSED_FILE.createAlert("", "line 3"))).isEmpty();
+        assertThat(at(40, PipelineTrouble.REFUSED_FILE.createAlert("", "line 7"))).hasSize(1);
     }
 
     private List<String> at(long seconds, DeviceTrouble... troubles) {

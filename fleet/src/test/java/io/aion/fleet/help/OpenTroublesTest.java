@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class OpenTroublesTest {
 
-    private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.about("press", "exit 1");
-    private static final DeviceTrouble BLOCKED = PipelineTrouble.BLOCKED.about("", "");
+    private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.createAlert("press", "exit 1");
+    private static final DeviceTrouble BLOCKED = PipelineTrouble.BLOCKED.createAlert("", "");
 
     private OpenTroubles open = new OpenTroubles(List.of());
     private long now;
@@ -25,7 +25,7 @@ class OpenTroublesTest {
     void eachTroubleIsRaisedOnceWithinThreeMinutesAndClearedOnce() {
         for (PipelineTrouble kind : PipelineTrouble.values()) {
             if (kind != PipelineTrouble.NONE && !kind.isEvent()) {
-                DeviceTrouble trouble = kind.about("", "");
+                DeviceTrouble trouble = kind.createAlert("", "");
                 assertThat(during(160, trouble)).containsExactly("raised " + trouble.code());
                 assertThat(during(3_600, trouble)).isEmpty();
                 assertThat(during(3_600)).containsExactly("cleared " + trouble.code());
@@ -43,8 +43,8 @@ class OpenTroublesTest {
 
     @Test
     void aCrashLoopWithItsDeadKanbanIsOneTroubleAlsoOverARestart() {
-        assertThat(during(120, DOWN, PipelineTrouble.DEAD.about("press", ""))).containsExactly("raised down");
-        assertThat(during(120, PipelineTrouble.CRASHING.about("press", ""))).isEmpty();
+        assertThat(during(120, DOWN, PipelineTrouble.DEAD.createAlert("press", ""))).containsExactly("raised down");
+        assertThat(during(120, PipelineTrouble.CRASHING.createAlert("press", ""))).isEmpty();
         open = new OpenTroubles(open.raised());
         now = 0;
 
@@ -55,11 +55,11 @@ class OpenTroublesTest {
 
     @Test
     void aWorkersTroubleDoesNotEndWhenItGoesAway() {
-        during(60, DOWN.onWorker("w"));
+        during(60, DOWN.withWorker("w"));
 
-        assertThat(during(600, PipelineTrouble.AWAY.about("", "").onWorker("w")))
+        assertThat(during(600, PipelineTrouble.AWAY.createAlert("", "").withWorker("w")))
                 .containsExactly("raised away");
-        assertThat(during(600, DOWN.onWorker("w"))).containsExactly("cleared away");
+        assertThat(during(600, DOWN.withWorker("w"))).containsExactly("cleared away");
     }
 
     @Test
@@ -85,7 +85,7 @@ class OpenTroublesTest {
 
     @Test
     void aHungReadyMadeIsOneCall() {
-        DeviceTrouble stuck = PipelineTrouble.STUCK.about("table", "");
+        DeviceTrouble stuck = PipelineTrouble.STUCK.createAlert("table", "");
 
         assertThat(during(70, stuck)).isEmpty();
         assertThat(during(30, stuck, restarted("table-001", "08:00"))).containsExactly("raised restarted");
@@ -94,12 +94,12 @@ class OpenTroublesTest {
 
     @Test
     void theRestartOfAMicroservicePutsOffNoCallAboutAnythingElse() {
-        DeviceTrouble silent = PipelineTrouble.UNKNOWN.about("status-kanban", "");
+        DeviceTrouble silent = PipelineTrouble.UNKNOWN.createAlert("status-kanban", "");
         assertThat(during(140, silent)).isEmpty();
         assertThat(during(20, silent, restarted("table-001.2", "08:00")))
                 .containsExactly("raised restarted", "raised unknown");
 
-        DeviceTrouble stuck = PipelineTrouble.STUCK.about("press", "");
+        DeviceTrouble stuck = PipelineTrouble.STUCK.createAlert("press", "");
         assertThat(during(70, silent, stuck)).isEmpty();
         assertThat(during(20, silent, stuck, restarted("table-001", "08:10")))
                 .containsExactly("raised restarted", "raised stuck");
@@ -114,12 +114,12 @@ class OpenTroublesTest {
                   filter: {nextService: {default: [{name: mail}]}}
                   mail: {always: yes}
                 """).file().orElseThrow());
-        DeviceTrouble deadMail = PipelineTrouble.DEAD.about("mail", "");
+        DeviceTrouble deadMail = PipelineTrouble.DEAD.createAlert("mail", "");
 
         assertThat(List.of(deadMail, restarted("mail-001", "08:00"))).allMatch(route::isAffectedBy);
-        assertThat(List.of(DOWN, BLOCKED, deadMail.onWorker("w"))).noneMatch(route::isAffectedBy);
+        assertThat(List.of(DOWN, BLOCKED, deadMail.withWorker("w"))).noneMatch(route::isAffectedBy);
         assertThat(List.of(deadMail, DOWN)).allMatch(route::stopsHeartbeat);
-        assertThat(List.of(PipelineTrouble.DEAD.about("press", ""), DOWN.onWorker("w")))
+        assertThat(List.of(PipelineTrouble.DEAD.createAlert("press", ""), DOWN.withWorker("w")))
                 .noneMatch(route::stopsHeartbeat);
     }
 
@@ -136,7 +136,7 @@ class OpenTroublesTest {
     }
 
     private static DeviceTrouble restarted(String subject, String time) {
-        return PipelineTrouble.RESTARTED.about(subject, "").withStart("2026-03-02T" + time + ":00Z");
+        return PipelineTrouble.RESTARTED.createAlert(subject, "").withStart("2026-03-02T" + time + ":00Z");
     }
 
     private List<String> during(int seconds, DeviceTrouble... found) {

@@ -191,7 +191,7 @@ class FolderApplyTest {
             for (ProgramFile one : all) {
                 Files.copy(
                         root.resolve("user/" + one.path()),
-                        store.file(one.hash()),
+                        store.contentPath(one.hash()),
                         StandardCopyOption.REPLACE_EXISTING);
             }
             return folder.apply(text.getBytes(StandardCharsets.UTF_8), manifest.id(), false, _ -> true, Author.UNKNOWN);

@@ -192,17 +192,17 @@ class ProgramApplyTest {
         apply(FILE);
         ProgramStore store = new ProgramStore(home);
         String oldest = id("press-1");
-        Files.createDirectories(store.version(oldest).resolve(".venv"));
+        Files.createDirectories(store.versionPath(oldest).resolve(".venv"));
         for (String code : List.of("two", "three", "four")) {
             write("config/press/run", code);
             apply(FILE);
         }
 
         new ProgramSweeper(file, fleet, () -> true, Clock.systemUTC()).sweep();
-        assertThat(store.manifest(oldest)).isPresent();
+        assertThat(store.readManifest(oldest)).isPresent();
         new ProgramSweeper(file, fleet, () -> true, Clock.offset(Clock.systemUTC(), Duration.ofDays(2))).sweep();
 
-        assertThat(store.manifest(oldest)).isEmpty();
+        assertThat(store.readManifest(oldest)).isEmpty();
         assertThat(home.resolve("programs/versions")).isEmptyDirectory();
         try (Stream<Path> kept = Files.list(home.resolve("programs/files"))) {
             for (Path one : kept.toList()) {
@@ -276,7 +276,7 @@ class ProgramApplyTest {
 
     private List<String> paths(String worker) throws IOException {
         return new ProgramStore(home)
-                .manifest(id(worker)).orElseThrow().files().stream()
+                .readManifest(id(worker)).orElseThrow().files().stream()
                         .map(ProgramFile::path)
                         .toList();
     }

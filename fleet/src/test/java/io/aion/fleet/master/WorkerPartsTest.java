@@ -129,7 +129,7 @@ class WorkerPartsTest {
         apply(FILE + "  more: {}\n");
         String revision = "revisions/" + file.revisions().getFirst().id();
         close();
-        List<String> writes = List.of(revision + ServicesView.OWN_PART, revision, revision + ".author");
+        List<String> writes = List.of(revision + ServicesView.OWN_PART_SUFFIX, revision, revision + ".author");
         for (String lost : writes.subList(written, writes.size())) {
             Files.delete(folder.resolve(lost));
         }

@@ -59,7 +59,7 @@ class ProgramUnpackerTest {
     void whatAKillHasLeftHalfUnpackedIsNoPartOfTheVersion() throws IOException {
         Map<String, String> program = Map.of("main.py", "whole");
         Path version = unpack(program, "");
-        Path partial = Files.move(version, ProgramStore.partial(version));
+        Path partial = Files.move(version, ProgramStore.partialPath(version));
         Files.writeString(partial.resolve("main.py"), "wh");
 
         assertThat(unpack(program, "").resolve("main.py")).hasContent("whole");
@@ -84,7 +84,7 @@ class ProgramUnpackerTest {
         assertThatIOException()
                 .isThrownBy(() -> new ProgramUnpacker(store).unpack(huge, ""))
                 .withMessageContaining("is too full: the files need 99000000 MB");
-        assertThat(store.version(huge.id())).doesNotExist();
+        assertThat(store.versionPath(huge.id())).doesNotExist();
     }
 
     private Path unpack(Map<String, String> contents, String earlier) throws IOException {
@@ -95,12 +95,12 @@ class ProgramUnpackerTest {
         ProgramManifest manifest = new ProgramManifest(files);
         store.add(manifest);
         for (ProgramFile file : files) {
-            if (!store.has(file)) {
-                Files.writeString(ProgramStore.partial(store.file(file.hash())), contents.get(file.path()));
-                assertThat(store.accept(file)).isTrue();
+            if (!store.hasContent(file)) {
+                Files.writeString(ProgramStore.partialPath(store.contentPath(file.hash())), contents.get(file.path()));
+                assertThat(store.verifyAndCommit(file)).isTrue();
             }
         }
         new ProgramUnpacker(store).unpack(manifest, earlier);
-        return store.version(manifest.id());
+        return store.versionPath(manifest.id());
     }
 }

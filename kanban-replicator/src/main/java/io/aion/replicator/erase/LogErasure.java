@@ -125,7 +125,7 @@ public final class LogErasure {
             KanbanResult page = store.find(span == null ? Selection.ALL : selection(span), last, PAGE_SIZE);
             for (StoredKanban kanban : page.kanban()) {
                 if (span != null
-                        || matcher.kanban(kanban.metadata(), kanban.service(), Micros.toInstant(kanban.at()))) {
+                        || matcher.matchesKanban(kanban.metadata(), kanban.service(), Micros.toInstant(kanban.at()))) {
                     found.add(kanban);
                     bytes += kanban.size();
                 }

@@ -35,13 +35,13 @@ public final class LogErasureController {
     }
 
     /** Returns the next kanban that an erasure covers. */
-    @PostMapping(LogCalls.FIND)
+    @PostMapping(LogCalls.FIND_PATH)
     LogCalls.Answer find(@RequestBody LogCalls.Question question) {
         return withStore(() -> erasure.find(question));
     }
 
     /** Records kanban as erased and, if requested, removes them. */
-    @PostMapping(LogCalls.TAKE)
+    @PostMapping(LogCalls.MARK_PATH)
     Erased take(@RequestBody LogCalls.Chosen chosen) {
         if (chosen.kanban().size() > Wanted.MAX_IDS) {
             throw ProblemException.badRequest("give at most " + Wanted.MAX_IDS + " kanban at once");
@@ -50,13 +50,13 @@ public final class LogErasureController {
     }
 
     /** Removes kanban of a microservice that are too old. */
-    @PostMapping(LogCalls.OLD)
+    @PostMapping(LogCalls.REMOVE_SPAN_PATH)
     Erased old(@RequestBody Span span) {
         return withStore(() -> new Erased(erasure.removeOld(span), ""));
     }
 
     /** Deletes the records of erased kanban, except those of the given open erasures. */
-    @PostMapping(LogCalls.FORGET)
+    @PostMapping(LogCalls.DELETE_MARKS_PATH)
     Erased forget(@RequestBody List<String> open) {
         return withStore(() -> {
             erasure.forget(open);

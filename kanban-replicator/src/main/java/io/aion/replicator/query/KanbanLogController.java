@@ -4,7 +4,7 @@ import com.mongodb.MongoExecutionTimeoutException;
 import io.aion.replicator.store.LogConvertingException;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.ProblemException;
-import io.aion.spring.QueryNames;
+import io.aion.spring.QueryParameterNames;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,7 @@ public final class KanbanLogController {
     /** Finds kanban by flow, service, connection key, time and metadata, newest first. */
     @GetMapping("/api/kanban")
     KanbanView.Page find(
-            @QueryNames({"flow", "service", "key", "text", "receipts", "next", "from", "to", "limit", "meta.PATH"})
+            @QueryParameterNames({"flow", "service", "key", "text", "receipts", "next", "from", "to", "limit", "meta.PATH"})
                     @RequestParam
                     MultiValueMap<String, String> parameters) {
         return withStore(() -> kanban.find(parameters));
@@ -59,7 +59,7 @@ public final class KanbanLogController {
     @GetMapping("/api/kanban/waiting/{service}")
     WaitingSearch.WaitingKanban waiting(
             @PathVariable("service") String service,
-            @QueryNames({"count", "at", "number", "from", "elsewhere", "givenUp"}) @RequestParam
+            @QueryParameterNames({"count", "at", "number", "from", "elsewhere", "givenUp"}) @RequestParam
                     MultiValueMap<String, String> parameters) {
         return withStore(() -> kanban.waiting(service, parameters));
     }

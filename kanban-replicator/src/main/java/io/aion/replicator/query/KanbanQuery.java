@@ -70,8 +70,8 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
                 case "text" -> text = notEmpty(name, value);
                 case "receipts" -> selection = receipts(value, selection);
                 case "next" -> begin = parseCursor(value);
-                case "from" -> from = TimeParameter.require(name, value, now);
-                case "to" -> to = TimeParameter.require(name, value, now);
+                case "from" -> from = TimeParameter.parseOrReject(name, value, now);
+                case "to" -> to = TimeParameter.parseOrReject(name, value, now);
                 case "limit" -> limit = limit(value);
                 default -> selection = selection.with(metadata(name, value));
             }

@@ -47,7 +47,7 @@ record WaitingQuery(
             throw ProblemException.badRequest("count must be the number of kanban that wait, as GET /api/board has it");
         }
         String at = String.join(",", parameters.getOrDefault("at", List.of(now.toString())));
-        Instant time = TimeParameter.require("at", at, now);
+        Instant time = TimeParameter.parseOrReject("at", at, now);
         return new WaitingQuery(
                 service,
                 Integer.parseInt(count),

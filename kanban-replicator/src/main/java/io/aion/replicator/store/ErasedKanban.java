@@ -60,7 +60,7 @@ public final class ErasedKanban {
     private final MongoOperations mongo;
 
     ErasedKanban(StoreDatabase database) {
-        mongo = database.durable();
+        mongo = database.durableTemplate();
     }
 
     /**

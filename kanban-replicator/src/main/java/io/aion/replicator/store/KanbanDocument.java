@@ -80,7 +80,7 @@ public record KanbanDocument(RawKanban raw, String bad) {
 
     private static KanbanDocument ofKanban(LogEntry entry, long now) {
         try {
-            KanbanCodec.DecodedBody decoded = entry.content();
+            KanbanCodec.DecodedBody decoded = entry.decode();
             Builder document = new Builder(
                     entry.trail(), entry, decoded.kanban().routingConnectionKey(), now, TRAIL_BYTES + entry.size());
             document.addMessage(entry);
@@ -137,7 +137,7 @@ public record KanbanDocument(RawKanban raw, String bad) {
                     OutputRoutingKey.parse(entry.routingKey())
                             .map(OutputRoutingKey::device)
                             .orElse(""));
-            out.addIfSet(Fields.TO_SERVICE, DirectCopy.receiver(entry));
+            out.addIfSet(Fields.TO_SERVICE, DirectCopy.targetOf(entry));
             out.add(Fields.SIZE, entry.size());
         }
 

@@ -1,6 +1,6 @@
 package io.aion.replicator.store;
 
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.messaging.message.Micros;
 import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.mongo.StoreDatabase;
@@ -86,13 +86,13 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     /** Returns the position up to which a stream has been persisted, or {@code null} if there is none yet. */
-    public @Nullable Position position(String stream) {
+    public @Nullable LogPosition position(String stream) {
         StoredPosition found = database.template().findById(stream, StoredPosition.class);
-        return found == null ? null : new Position(found.offset(), found.entry());
+        return found == null ? null : new LogPosition(found.offset(), found.entry());
     }
 
     /** Records the position up to which a stream has been written. The next flush persists it after the kanban. */
-    public void position(String stream, Position reached) {
+    public void position(String stream, LogPosition reached) {
         locked(() -> pendingPosition = new StoredPosition(stream, reached.offset(), reached.id()));
     }
 
@@ -127,7 +127,7 @@ public final class KanbanStore implements AutoCloseable {
     private void storePending() {
         int fresh = writer.add(pending.all());
         if (pendingPosition != null) {
-            database.durable().save(pendingPosition);
+            database.durableTemplate().save(pendingPosition);
         }
         added += fresh;
         pendingPosition = null;

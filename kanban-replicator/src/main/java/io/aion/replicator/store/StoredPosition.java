@@ -5,7 +5,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
 import org.springframework.data.mongodb.core.mapping.Field;
 
 /**
- * The persistent form of a {@link io.aion.log.Position}: how far a RabbitMQ stream has been copied to the database.
+ * The persistent form of a {@link io.aion.log.LogPosition}: how far a RabbitMQ stream has been copied to the database.
  *
  * @param offset the offset of the last copied entry
  * @param entry that entry's ID, which reveals a stream that was recreated under the same name

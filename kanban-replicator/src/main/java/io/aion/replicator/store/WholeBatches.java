@@ -34,7 +34,7 @@ final class WholeBatches {
         List<RawKanban> content = new ArrayList<>();
         for (BsonValue batch : batches) {
             long readAt = batch.asDocument().getInt64("read").getValue();
-            for (LogEntry entry : message(batch.asDocument()).unpacked()) {
+            for (LogEntry entry : message(batch.asDocument()).unpack()) {
                 KanbanDocument.of(entry, readAt).forEach(kanban -> content.add(kanban.raw()));
             }
         }

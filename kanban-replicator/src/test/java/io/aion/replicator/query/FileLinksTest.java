@@ -67,7 +67,7 @@ class FileLinksTest {
             StoredKanban kanban =
                     store.byId(List.of("k"), Selection.ALL).kanban().getFirst();
             DataLinks links =
-                    new DataLinks(ApiToken.of(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+                    new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
             return new FileLinks(links)
                     .of(kanban).stream().map(FileLinks.KanbanFile::link).toList();
         }

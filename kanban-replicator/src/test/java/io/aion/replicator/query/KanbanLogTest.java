@@ -124,7 +124,7 @@ class KanbanLogTest {
 
     private KanbanLogController controller(LogLag lag) {
         return new KanbanLogController(
-                log, new FileLinks(new DataLinks(ApiToken.of(new AionHome(home)), Clock.systemUTC())), () -> lag);
+                log, new FileLinks(new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.systemUTC())), () -> lag);
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.aion.replicator.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.replicator.Stores;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.store.EmbeddedStore;
@@ -52,7 +52,7 @@ class ReleasedLogsTest {
                         .containsAll(kanban.properties());
             }
             assertThat(traces(log, all)).allMatch(Trace::complete);
-            assertThat(store.position(Names.LOG_STREAM)).extracting(Position::id).isNotNull();
+            assertThat(store.position(Names.LOG_STREAM)).extracting(LogPosition::id).isNotNull();
         }
     }
 

@@ -166,7 +166,7 @@ class WaitingKanbanTest {
     }
 
     private void direct(String id, String sender, String to, long at) {
-        AMQP.BasicProperties copy = DirectCopy.of(
+        AMQP.BasicProperties copy = DirectCopy.withTarget(
                 TrailHeaders.toProperties(Trail.first(id, sender, 0, micros(at)), KanbanCodec.JSON_CONTENT_TYPE), Names.beforeExchange(to));
         LogEntry entry = new LogEntry(0, 0, copy, "", Names.LOG_STREAM, KanbanCodec.toJson(Kanban.of(Map.of())));
         entries.add(KanbanDocument.of(entry, micros(at)).getFirst().document());

@@ -13,7 +13,7 @@ import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
@@ -106,7 +106,7 @@ class BucketsTest {
     void retentionSplitsNoBucketForAPiece() {
         for (int from = 0; from < 300; from += 100) {
             Entries.batch("s", from, from + 100)
-                    .unpacked()
+                    .unpack()
                     .forEach(entry -> packed.write(KanbanDocument.of(entry, Entries.START)));
             packed.flush();
         }
@@ -157,7 +157,7 @@ class BucketsTest {
     @Test
     void anErasedKanbanIsBehindTheStoredPosition() {
         Documents.write(packed, List.of(reading("a", 1)));
-        packed.position("log", new Position(7, "a"));
+        packed.position("log", new LogPosition(7, "a"));
         assertThat(packed.position("log")).isNull();
 
         assertThat(packed.remove(List.of(new Ref("a", "a")))).isOne();

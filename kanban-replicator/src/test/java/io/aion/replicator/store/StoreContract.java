@@ -2,7 +2,7 @@ package io.aion.replicator.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.retention.RetentionLimits;
@@ -70,11 +70,11 @@ abstract class StoreContract {
     @Test
     void aPositionIsReplaced() {
         assertThat(store.position("log")).isNull();
-        store.position("log", new Position(5_000_000_000L, "a"));
+        store.position("log", new LogPosition(5_000_000_000L, "a"));
         store.flush();
-        store.position("log", new Position(5_000_000_001L, "b"));
+        store.position("log", new LogPosition(5_000_000_001L, "b"));
         store.flush();
-        assertThat(store.position("log")).isEqualTo(new Position(5_000_000_001L, "b"));
+        assertThat(store.position("log")).isEqualTo(new LogPosition(5_000_000_001L, "b"));
         assertThat(store.position("other")).isNull();
     }
 

@@ -2,9 +2,9 @@ package io.aion.send.api;
 
 import io.aion.send.outgoing.CancelResult;
 import io.aion.send.outgoing.DeviceSenders;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
-import io.aion.spring.Watchers;
+import io.aion.spring.EventSubscribers;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ public final class TransferController {
 
     private final TransferList list;
     private final DeviceSenders senders;
-    private final Watchers watchers;
+    private final EventSubscribers watchers;
 
     /**
      * Creates the controller.
@@ -39,7 +39,7 @@ public final class TransferController {
     public TransferController(TransferList list, DeviceSenders senders, ConfigurableApplicationContext service) {
         this.list = list;
         this.senders = senders;
-        this.watchers = new Watchers("transfers", service);
+        this.watchers = new EventSubscribers("transfers", service);
     }
 
     /**
@@ -57,7 +57,7 @@ public final class TransferController {
 
     /** Streams the list as server-sent events: once immediately, and then after changes, at most once a second. */
     @GetMapping("/events")
-    @Answers(value = TransferList.OneDevice[].class, as = "text/event-stream")
+    @ResponseType(value = TransferList.OneDevice[].class, mediaType = "text/event-stream")
     void events(HttpServletResponse response) throws InterruptedException {
         watchers.serveChanges(
                 response,

@@ -107,7 +107,7 @@ public final class WorkerCallController {
                 headers.put(name, value);
             }
         }
-        byte[] body = ApiGuard.isReading(request)
+        byte[] body = ApiGuard.isReadOnly(request)
                 ? new byte[0]
                 : request.getInputStream().readAllBytes();
         LinkAnswer answer = devices.callOne(

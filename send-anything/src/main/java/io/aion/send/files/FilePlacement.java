@@ -83,7 +83,7 @@ final class FilePlacement {
             FileTime now = FileTime.from(Instant.now());
             walk(files, file -> Files.setLastModifiedTime(file, now));
             rename(files, received.resolve(key), folder);
-            AtomicFile.force(received);
+            AtomicFile.fsync(received);
         }
         Path payloads = folder.resolve(TransferPaths.PAYLOADS);
         if (Files.exists(payloads)) {
@@ -93,7 +93,7 @@ final class FilePlacement {
                     rename(payload, destination.resolve(payload.getFileName()), folder);
                 }
             }
-            AtomicFile.force(destination);
+            AtomicFile.fsync(destination);
         }
     }
 
@@ -101,7 +101,7 @@ final class FilePlacement {
         Path destination = owner.resolve(name);
         if (!Files.isDirectory(destination)) {
             Files.createDirectories(destination);
-            AtomicFile.force(owner);
+            AtomicFile.fsync(owner);
         }
         return destination;
     }
@@ -119,12 +119,12 @@ final class FilePlacement {
             FileSystemUtils.deleteRecursively(part);
             try {
                 walk(source, path -> copy(path, part.resolve(source.relativize(path))));
-                walk(part, AtomicFile::force);
+                walk(part, AtomicFile::fsync);
                 Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 FileSystemUtils.deleteRecursively(part);
             }
-            AtomicFile.force(Objects.requireNonNull(target.getParent()));
+            AtomicFile.fsync(Objects.requireNonNull(target.getParent()));
             FileSystemUtils.deleteRecursively(copied);
             // Rename the source before deleting it, so that a crash cannot leave it half deleted.
             FileSystemUtils.deleteRecursively(Files.move(source, copied, StandardCopyOption.ATOMIC_MOVE));

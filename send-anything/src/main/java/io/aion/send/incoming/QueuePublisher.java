@@ -274,7 +274,7 @@ final class QueuePublisher implements AutoCloseable {
                 // Log the kanban first, so that it precedes the outputs that the next service derives from it.
                 CompletableFuture<Void> logged = log.forward(
                         PublishTarget.forQueue(Names.LOG_STREAM),
-                        DirectCopy.of(sent, direct.target().exchange()),
+                        DirectCopy.withTarget(sent, direct.target().exchange()),
                         body);
                 CompletableFuture<Void> arrived = rabbit.forward(direct.target(), sent, body);
                 yield logged.thenCombine(arrived, (_, done) -> done);

@@ -98,7 +98,7 @@ public final class BrokerFactsController {
                 .forEach(entry -> spills.add(new HealthFacts.Spilled(
                         QueueTroubles.receiver(entry.target()),
                         entry.since(),
-                        entry.kanban(),
+                        entry.totalKanban(),
                         entry.hoursLeft(),
                         entry.dropped(),
                         entry.ended())));

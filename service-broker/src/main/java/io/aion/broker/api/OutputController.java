@@ -3,7 +3,7 @@ package io.aion.broker.api;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.runtime.OutputReader.OutputChunk;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public final class OutputController {
      * idle connection alive. The request changes nothing and is a POST only because it has a body.
      */
     @PostMapping("/api/output/lines")
-    @Answers(as = "application/x-ndjson")
+    @ResponseType(mediaType = "application/x-ndjson")
     public void lines(@RequestBody Begin begin, HttpServletResponse response) throws IOException, InterruptedException {
         if (!readers.tryAcquire()) {
             throw ProblemException.unavailable(MAX_READERS + " readers take the output already; end one");

@@ -30,7 +30,7 @@ public final class ParkedErasureController {
     }
 
     /** Erases the matching kanban from {@code dead} and {@code unrouted} in all virtual hosts. */
-    @PostMapping(Wanted.PARKED)
+    @PostMapping(Wanted.PARKED_PATH)
     public Erased erase(@RequestBody Wanted wanted) throws IOException {
         Wanted.ItemMatcher matcher = wanted.new ItemMatcher();
         Set<String> ids = new HashSet<>(wanted.kanban());
@@ -62,6 +62,6 @@ public final class ParkedErasureController {
                 // A body that could not be decoded as a kanban is matched as plain text.
                 || (parked.kanban() == null
                         ? matcher.matchesLine(parked.text(), trail.service(), sentAt)
-                        : matcher.kanban(parked.kanban().metadata(), trail.service(), sentAt));
+                        : matcher.matchesKanban(parked.kanban().metadata(), trail.service(), sentAt));
     }
 }

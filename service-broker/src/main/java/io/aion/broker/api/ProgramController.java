@@ -99,16 +99,16 @@ public final class ProgramController {
 
     private List<Path> paths(String id, List<Integer> numbers) throws IOException {
         if (numbers.isEmpty()) {
-            return List.of(store.manifestFile(id));
+            return List.of(store.manifestPath(id));
         }
-        List<ProgramFile> all = store.manifest(id)
+        List<ProgramFile> all = store.readManifest(id)
                 .orElseThrow(() -> ProblemException.conflict(DAMAGED))
                 .files();
         if (numbers.stream().anyMatch(number -> number == null || number < 0 || number >= all.size())) {
             throw ProblemException.badRequest("'files' must be numbers below " + all.size());
         }
         return numbers.stream()
-                .map(number -> store.file(all.get(number).hash()))
+                .map(number -> store.contentPath(all.get(number).hash()))
                 .toList();
     }
 }

@@ -14,7 +14,7 @@ import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.services.Microservice;
 import io.aion.spring.AionHome;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
 import io.aion.spring.ReadOnlyDisk;
 import jakarta.servlet.http.HttpServletResponse;
@@ -98,7 +98,7 @@ public final class ServiceController {
     /** Returns all microservices with their instances. */
     @GetMapping
     public List<ServiceView> services() {
-        String readOnly = ReadOnlyDisk.problem(home.root());
+        String readOnly = ReadOnlyDisk.findProblem(home.root());
         String alarm = !readOnly.isEmpty() ? readOnly : topology.status().alarm();
         return ServiceView.of(
                 file.current(),
@@ -186,7 +186,7 @@ public final class ServiceController {
      * kanban.
      */
     @GetMapping("/{name}/{number}/log")
-    @Answers(as = "text/plain")
+    @ResponseType(mediaType = "text/plain")
     public void log(
             @PathVariable String name,
             @PathVariable int number,
@@ -219,7 +219,7 @@ public final class ServiceController {
 
     /** Returns the last lines of an instance's most recently ended run. */
     @GetMapping("/{name}/{number}/log/previous")
-    @Answers(as = "text/plain")
+    @ResponseType(mediaType = "text/plain")
     public void previous(
             @PathVariable String name,
             @PathVariable int number,

@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.fleet.master.TrialRunner;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class TrialController {
      * @param run the user programs that may run; by default only rules run
      */
     @PostMapping("/api/file/trial")
-    @Answers(as = "application/x-ndjson")
+    @ResponseType(mediaType = "application/x-ndjson")
     public void trial(
             @RequestBody(required = false) byte @Nullable [] content,
             @RequestParam(defaultValue = "24h") String since,

@@ -87,7 +87,7 @@ public final class UploadController {
         store.add(manifest);
         Set<String> missing = new LinkedHashSet<>();
         for (ProgramFile entry : manifest.files()) {
-            if (!store.has(entry)) {
+            if (!store.hasContent(entry)) {
                 missing.add(entry.hash());
             }
         }
@@ -113,13 +113,13 @@ public final class UploadController {
             throw ProblemException.badRequest("a content is named by its SHA-256, in lower case");
         }
         store.requireSpace(size - from);
-        Path partial = ProgramStore.partial(store.file(hash));
+        Path partial = ProgramStore.partialPath(store.contentPath(hash));
         if (from == 0) {
             Files.deleteIfExists(partial);
         }
         Files.write(partial, decoded(piece), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         // After the last chunk, the store accepts the file only if its content matches the hash.
-        if (Files.size(partial) >= size && !store.accept(new ProgramFile("", hash, size, false))) {
+        if (Files.size(partial) >= size && !store.verifyAndCommit(new ProgramFile("", hash, size, false))) {
             throw ProblemException.conflict(
                     "a file changed while it was uploaded; nothing was applied, so apply it again");
         }

@@ -101,6 +101,6 @@ public final class WorkerController {
                 // Whether the last change was made on this device, not by the master.
                 !file.author().via().equals("master"),
                 aionVersion,
-                upgrades.failure().orElse(null));
+                upgrades.lastFailure().orElse(null));
     }
 }

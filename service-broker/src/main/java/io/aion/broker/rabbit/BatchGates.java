@@ -108,6 +108,6 @@ public final class BatchGates {
     private boolean isUsable(String name, Instant now) {
         return observer.loads().get(name) instanceof QueueLoad load
                 ? load.consumers() > 0 && load.bytes() < MAX_READY_BYTES && !load.isStalledSince(now.minus(STALLED))
-                : !observer.hasBindingWithArguments(name) && upgrades.fallbacksRead("batches");
+                : !observer.hasBindingWithArguments(name) && upgrades.canAllFallbacksRead("batches");
     }
 }

@@ -44,7 +44,7 @@ public record QueueState(String name, long messages, int consumers, Optional<Ins
         for (Spill spill : spills) {
             if (spill.ended() == null) {
                 states.remove(Names.intakeQueue(spill.queue()));
-                states.computeIfPresent(spill.target(), (_, queue) -> queue.plusSpilled(spill.kanban()));
+                states.computeIfPresent(spill.target(), (_, queue) -> queue.plusSpilled(spill.totalKanban()));
             }
         }
         return states;

@@ -7,7 +7,7 @@ import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.broker.rabbit.KanbanMover.Destination;
 import io.aion.broker.rabbit.KanbanMover.MoveResult;
-import io.aion.log.EmptiedNotice;
+import io.aion.log.PurgeNotice;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.connection.QueueDepths.Depth;
 import io.aion.messaging.message.Micros;
@@ -166,7 +166,7 @@ public final class QueueTakeover implements AutoCloseable {
      * removed deliberately.
      */
     public void publishNotice(String service) throws IOException {
-        EmptiedNotice.publish(channel, service, clock);
+        PurgeNotice.publish(channel, service, clock);
     }
 
     /**

@@ -4,7 +4,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.GetResponse;
 import io.aion.broker.topology.SpillPlan.Spill;
-import io.aion.log.EmptiedNotice;
+import io.aion.log.PurgeNotice;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.spring.SpillFile.Dropped;
@@ -266,7 +266,7 @@ final class SpillPump {
         if (surplus == Surplus.DROP_OLDEST && firstPack(queues).orElse(null) instanceof GetResponse oldest) {
             List<Delivery> discarded = KanbanPack.read(oldest.getBody());
             // Without this notice, the service status-kanban would report these kanban as lost.
-            EmptiedNotice.publish(channel, Names.instanceOf(orders.target()).service(), clock);
+            PurgeNotice.publish(channel, Names.instanceOf(orders.target()).service(), clock);
             queues.acknowledge(oldest);
             Dropped dropped = new Dropped(discarded.size(), sentAt(discarded.getFirst()), sentAt(discarded.getLast()));
             stats = new Stats(

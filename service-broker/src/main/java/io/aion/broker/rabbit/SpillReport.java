@@ -67,7 +67,7 @@ public final class SpillReport {
 
     /** Returns the saved state of an active spill, which may come from an earlier service broker. */
     Optional<Spill> findActive(String queue) {
-        return load().open().stream()
+        return load().activeSpills().stream()
                 .filter(entry -> entry.queue().equals(queue))
                 .findAny();
     }

@@ -1,6 +1,6 @@
 package io.aion.broker.reconciler;
 
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import io.aion.topology.StuckQueue;
 import java.io.IOException;
@@ -51,9 +51,9 @@ public final class StuckQueuePoller implements AutoCloseable {
     }
 
     private List<StuckQueue> fetch() {
-        try (ServiceAnswer answer =
+        try (ServiceResponse answer =
                 new ServiceRequest("GET", address + "/api/board/stuck", Duration.ofMillis(POLL_MILLIS)).send()) {
-            List<StuckQueue> reports = List.of(answer.orThrow().json(StuckQueue[].class));
+            List<StuckQueue> reports = List.of(answer.orThrow().readJson(StuckQueue[].class));
             failures = 0;
             return reports;
         } catch (IOException | RuntimeException e) {

@@ -40,7 +40,7 @@ record FetchedFolders(Map<Path, Path> versions) {
             if (ProgramFolders.copiedPath(pin.getKey()).isPresent()) {
                 continue; // such a folder is copied to its configured path, and needs no redirect
             }
-            Path version = store.version(pin.getValue());
+            Path version = store.versionPath(pin.getValue());
             if (!Files.isDirectory(version)) {
                 throw new IOException("its folder " + pin.getKey() + " from the master is not at " + version
                         + "; AION fetches it when the master is connected");

@@ -56,7 +56,7 @@ final class OutputOffsets {
 
     /** Syncs a file and then renames it. Without the sync, a power cut could keep the rename but lose the content. */
     private static void syncAndRename(Path written, Path file) throws IOException {
-        AtomicFile.force(written);
+        AtomicFile.fsync(written);
         Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 

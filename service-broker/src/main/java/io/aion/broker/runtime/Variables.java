@@ -163,7 +163,7 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         List<String> used = new ArrayList<>();
         for (Map.Entry<String, String> own : service.env().entrySet()) {
             // Substitute secrets last, so that $(NAME) or $$ inside a secret is not expanded.
-            String value = files.fill(VariableExpansion.expand(own.getValue(), all), used);
+            String value = files.substitute(VariableExpansion.expand(own.getValue(), all), used);
             all.put(
                     own.getKey(),
                     own.getKey().equals(RABBITMQ_URL) ? shared.rabbit().apply(value) : value);
@@ -215,7 +215,7 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
             throws IOException {
         Map<String, String> filled = new LinkedHashMap<>();
         for (Map.Entry<String, String> setting : readyMade.scalarValues().entrySet()) {
-            filled.put(setting.getKey(), files.fill(VariableExpansion.expand(setting.getValue(), all), used));
+            filled.put(setting.getKey(), files.substitute(VariableExpansion.expand(setting.getValue(), all), used));
         }
         used.addAll(InstanceSecrets.values(filled, List.of()));
         return readyMade.toJson(filled);

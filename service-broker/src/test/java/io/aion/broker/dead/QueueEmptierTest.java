@@ -13,7 +13,7 @@ import io.aion.broker.topology.Files;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
-import io.aion.log.EmptiedNotice;
+import io.aion.log.PurgeNotice;
 import io.aion.log.LogEntry;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.ManualAction;
@@ -126,7 +126,7 @@ class QueueEmptierTest {
         Delivery last = log.getLast();
         LogEntry notice =
                 new LogEntry(0, 0, last.getProperties(), "", last.getEnvelope().getRoutingKey(), last.getBody());
-        assertThat(EmptiedNotice.read(notice)).contains("slow");
+        assertThat(PurgeNotice.read(notice)).contains("slow");
     }
 
     @Test

@@ -75,7 +75,7 @@ class SourceHoldTest {
         }
 
         assertThat(minute).hasValue(minutes);
-        assertThat(notices.all().stream().map(Notices.Notice::name))
+        assertThat(notices.readAll().stream().map(Notices.Notice::name))
                 .isEqualTo(minutes == 20 ? List.of() : List.of("rerouted." + service));
     }
 
@@ -90,7 +90,7 @@ class SourceHoldTest {
         }
 
         assertThat(minute).hasValue(minutes);
-        assertThat(notices.all()).hasSize(minutes == 3 ? 1 : 0);
+        assertThat(notices.readAll()).hasSize(minutes == 3 ? 1 : 0);
     }
 
     private static HoldPlan backlog(String service, long kanban) {

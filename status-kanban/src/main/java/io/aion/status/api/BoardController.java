@@ -1,7 +1,7 @@
 package io.aion.status.api;
 
 import io.aion.rules.Coverage;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.EventStream;
 import io.aion.status.board.BoardState;
 import io.aion.status.cycle.CycleState;
@@ -41,7 +41,7 @@ public final class BoardController {
 
     /** Returns the current state of all instances. */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-    @Answers(BoardState.class)
+    @ResponseType(BoardState.class)
     public byte[] board() {
         return feed.latest();
     }
@@ -94,7 +94,7 @@ public final class BoardController {
 
     /** Streams the board as server-sent events. Each event contains the whole board, so a missed event does no harm. */
     @GetMapping("/events")
-    @Answers(value = BoardState.class, as = "text/event-stream")
+    @ResponseType(value = BoardState.class, mediaType = "text/event-stream")
     public void events(HttpServletResponse response) throws InterruptedException {
         feed.subscribe();
         try {

@@ -1,6 +1,6 @@
 package io.aion.status.api;
 
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.status.cache.LiveFrames;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.http.CacheControl;
@@ -27,7 +27,7 @@ public final class LiveVideoController {
      * @param seen the ID of the frame that the caller already has, or empty
      */
     @GetMapping("/api/board/frame")
-    @Answers(as = "application/octet-stream")
+    @ResponseType(mediaType = "application/octet-stream")
     public ResponseEntity<byte[]> frame(
             @RequestParam String service,
             @RequestParam(defaultValue = "1") int number,

@@ -43,7 +43,7 @@ public final class RuleController {
     }
 
     /** Erases the rule state that concerns a person, or a microservice within a time range. */
-    @PostMapping(Wanted.RULES)
+    @PostMapping(Wanted.RULE_STATES_PATH)
     public Erased erase(@RequestBody Wanted wanted) {
         Erased erased = rules.erase(wanted);
         if (!wanted.dryRun()) {

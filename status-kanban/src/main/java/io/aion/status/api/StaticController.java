@@ -1,7 +1,7 @@
 package io.aion.status.api;
 
 import io.aion.kanban.KanbanCodec;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.EventStream;
 import io.aion.spring.ProblemException;
 import io.aion.status.statics.StaticEntry;
@@ -54,7 +54,7 @@ public final class StaticController {
      * get the next page.
      */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-    @Answers(Map[].class)
+    @ResponseType(Map[].class)
     public byte[] list(
             @PathVariable String topic,
             @RequestParam(defaultValue = StaticStore.BEGINNING) String after,
@@ -86,7 +86,7 @@ public final class StaticController {
      * can resume.
      */
     @GetMapping("/events")
-    @Answers(as = "text/event-stream")
+    @ResponseType(mediaType = "text/event-stream")
     public void events(
             @PathVariable String topic,
             @RequestHeader(name = "Last-Event-ID", defaultValue = StaticStore.BEGINNING) String after,
@@ -102,7 +102,7 @@ public final class StaticController {
                 }
                 entries = subscription.next(HEARTBEAT);
                 if (entries.isEmpty()) {
-                    events.keepAlive();
+                    events.sendKeepAlive();
                 }
             }
         } catch (IOException e) {

@@ -41,7 +41,7 @@ public final class StaticErasureController {
      * Erases the matching static kanban and returns their files. A dry run returns the files too, so that the caller
      * can delete them first.
      */
-    @PostMapping(Wanted.STATIC)
+    @PostMapping(Wanted.STATIC_KANBAN_PATH)
     public Erased erase(@RequestBody Wanted wanted) {
         Wanted.ItemMatcher matcher = wanted.new ItemMatcher();
         List<String> files = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class StaticErasureController {
         return Stream.concat(Stream.of("", kanban.dataPath()), kanban.fileList().stream())
                 .map(StaticErasureController::owner)
                 .distinct()
-                .anyMatch(service -> matcher.kanban(kanban.metadata(), service, at));
+                .anyMatch(service -> matcher.matchesKanban(kanban.metadata(), service, at));
     }
 
     private static String owner(String path) {

@@ -136,7 +136,7 @@ public final class DirectSend implements AutoCloseable {
      * confirm.
      */
     private void copyToLog(String service, Kanban kanban, Trail trail) throws InterruptedException {
-        AMQP.BasicProperties copy = DirectCopy.of(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), Names.beforeExchange(service));
+        AMQP.BasicProperties copy = DirectCopy.withTarget(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), Names.beforeExchange(service));
         if (!sender.tryForward(PublishTarget.forQueue(Names.LOG_STREAM), copy, sender.encode(kanban))) {
             LOG.debug("the log was not told of kanban {}", trail.id());
         }

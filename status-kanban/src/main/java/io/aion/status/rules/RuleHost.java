@@ -131,7 +131,7 @@ public final class RuleHost implements AutoCloseable {
         limits = new LimitFiles(settings.servicesDir());
         limitAudit = new LimitAudit(settings.home(), clock);
         cache = Cache.at(settings.cache());
-        leftovers = new LeftoverWatch(file.revisions(), () -> context().connections().queues);
+        leftovers = new LeftoverWatch(file.revisionsFolder(), () -> context().connections().queues);
     }
 
     /** Starts the rules in the background. services.yml must have been loaded already. */
@@ -261,7 +261,7 @@ public final class RuleHost implements AutoCloseable {
 
     /** Updates the detours, and regroups if the set of removed rules that must keep running has changed. */
     private void pollLeftovers() {
-        leftovers.setSpills(new SpillFile(settings.home()).read().open());
+        leftovers.setSpills(new SpillFile(settings.home()).read().activeSpills());
         expectHold();
         if (leftovers.poll(instance -> groups.values().stream().anyMatch(group -> group.isIdle(instance)))) {
             regroup(groupedFile);

@@ -33,7 +33,7 @@ public final class StateErasure {
         if (span == null) {
             // The request names a person.
             Wanted.ItemMatcher matcher = criteria.new ItemMatcher();
-            return (metadata, time) -> matcher.kanban(metadata, rule, Instant.ofEpochMilli(time));
+            return (metadata, time) -> matcher.matchesKanban(metadata, rule, Instant.ofEpochMilli(time));
         }
         // The state does not record which microservice sent a value. So erase a value only if it has one of the fields
         // that the span's microservice lists under personalData. Other values in the time range, such as a recipe,
@@ -49,6 +49,6 @@ public final class StateErasure {
                 || RuleGroups.upstreamOf(file, rule).contains(span.service());
         return (metadata, time) -> reached
                 && span.contains(Instant.ofEpochMilli(time))
-                && (eraseAll || Person.isNamed(metadata, fields, _ -> true));
+                && (eraseAll || Person.anyFieldMatches(metadata, fields, _ -> true));
     }
 }

@@ -7,7 +7,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.spring.AionHome;
 import io.aion.spring.ManagementQueues;
-import io.aion.spring.ManagementQueues.Queue;
+import io.aion.spring.ManagementQueues.QueueStats;
 import io.aion.spring.NamedQueueFile;
 import io.aion.spring.SpillFile;
 import io.aion.status.board.Depths;
@@ -50,7 +50,7 @@ public final class DepthWatch implements AutoCloseable {
     private final int maxQueues;
     private final ScheduledExecutorService scheduler;
     private final QueueDepths depthReader = new QueueDepths();
-    private Map<String, Queue> counts = Map.of();
+    private Map<String, QueueStats> counts = Map.of();
     private List<SpillFile.Spill> spills = List.of();
     /** The depths of the queues that services.yml names in {@code env}. */
     private NamedDepths named = NamedDepths.NONE;
@@ -122,13 +122,13 @@ public final class DepthWatch implements AutoCloseable {
     private void pollCounts() {
         countedAt = System.nanoTime();
         try {
-            Map<String, Queue> newest = management.read();
+            Map<String, QueueStats> newest = management.read();
             // After a restart, RabbitMQ is slow to report a queue's count. Keep the previous count until then, or all
             // parked kanban would later look newly dead-lettered.
             newest.replaceAll((name, queue) ->
-                    queue.counted() || !PARKED.contains(name) ? queue : counts.getOrDefault(name, queue));
+                    queue.hasCounts() || !PARKED.contains(name) ? queue : counts.getOrDefault(name, queue));
             SpillFile.State spillState = spillFile.read();
-            spills = spillState.open();
+            spills = spillState.activeSpills();
             // A spill is a stalled receiver's disk buffer. Its count already includes its intake queue.
             spills.forEach(spill -> newest.remove(Names.intakeQueue(spill.queue())));
             // Suspend the detection of lost kanban while a sender is still retrying or a temporary queue exists. Such
@@ -138,7 +138,7 @@ public final class DepthWatch implements AutoCloseable {
             }
             named = NamedDepths.read(namedFile.read(), management);
             counts = newest;
-            counts.values().removeIf(queue -> !queue.counted());
+            counts.values().removeIf(queue -> !queue.hasCounts());
             counted = true;
             warned = false;
         } catch (IOException e) {
@@ -168,10 +168,10 @@ public final class DepthWatch implements AutoCloseable {
                 long unacked = queue.unacknowledged();
                 long spilled = spills.stream()
                         .filter(spill -> spill.target().equals(name))
-                        .mapToLong(SpillFile.Spill::kanban)
+                        .mapToLong(SpillFile.Spill::totalKanban)
                         .sum();
                 waiting.put(instance, ready.getOrDefault(instance, queue.ready()) + unacked + spilled);
-                counted.put(instance, new Depths.Count(queue.ready() + unacked + spilled, unacked, queue.left()));
+                counted.put(instance, new Depths.Count(queue.ready() + unacked + spilled, unacked, queue.consumed()));
             }
         });
         return named.addTo(waiting, counted, depthOf(Names.DEAD), depthOf(Names.UNROUTED));
@@ -185,7 +185,7 @@ public final class DepthWatch implements AutoCloseable {
     }
 
     private long depthOf(String queue) {
-        Queue count = counts.get(queue);
+        QueueStats count = counts.get(queue);
         return count == null ? 0 : count.ready() + count.unacknowledged();
     }
 

@@ -2,7 +2,7 @@ package io.aion.status.watch;
 
 import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
-import io.aion.log.EmptiedNotice;
+import io.aion.log.PurgeNotice;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
@@ -104,7 +104,7 @@ public final class LiveBoard {
         for (LogEntry entry : entries) {
             if (Names.isProgressKey(entry.routingKey())) {
                 LogRecord.progress(entry, clock).ifPresent(board::progress);
-                EmptiedNotice.read(entry).ifPresent(board::emptied);
+                PurgeNotice.read(entry).ifPresent(board::emptied);
             }
             Trail trail = entry.trail();
             // An operator has resent or dropped a dead-lettered kanban. The entry names that kanban as its first
@@ -115,13 +115,13 @@ public final class LiveBoard {
             LogRecord.byHand(entry, ManualAction.DROPPED)
                     .ifPresent(
                             instance -> board.dropped(instance, trail.parents().getFirst()));
-            String receiver = DirectCopy.receiver(entry);
+            String receiver = DirectCopy.targetOf(entry);
             if (!receiver.isEmpty()) {
                 board.sentDirectly(receiver, entry.id());
             }
             for (FinishedKanban kanban : LogRecord.read(entry)) {
                 board.finished(kanban, now);
-                if (entry.queuedInBatch()) {
+                if (entry.wasQueuedInBatch()) {
                     board.batched(kanban, entry.offset(), now);
                 }
             }

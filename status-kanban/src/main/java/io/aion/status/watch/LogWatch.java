@@ -7,8 +7,8 @@ import io.aion.log.LogReader;
 import io.aion.log.LogReaderFactory;
 import io.aion.log.LogReaderSettings;
 import io.aion.log.LogState;
-import io.aion.log.Position;
-import io.aion.log.Start;
+import io.aion.log.LogPosition;
+import io.aion.log.LogStart;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,7 +49,7 @@ public final class LogWatch implements AutoCloseable {
         // A batch holds up to one prefetch of entries, and does not wait to fill. The retry delay is constant.
         LogReaderSettings settings = new LogReaderSettings(
                 Names.LOG_STREAM, PREFETCH, READ_DELAY, PREFETCH, BATCH_BYTES, Duration.ZERO, FIRST_TIMEOUT, retry, retry);
-        reader = readers.reader("status-kanban board", settings);
+        reader = readers.createReader("status-kanban board", settings);
         follower = new LogFollower(reader, new BoardHandler(), clock);
     }
 
@@ -70,18 +70,18 @@ public final class LogWatch implements AutoCloseable {
 
     private final class BoardHandler implements LogHandler {
 
-        private @Nullable Position last;
+        private @Nullable LogPosition last;
 
         @Override
-        public Start startPoint() {
-            Start fallback = new Start.Since(clock.instant().minus(lookBack));
-            return last == null ? fallback : new Start.After(last, fallback);
+        public LogStart startPoint() {
+            LogStart fallback = new LogStart.Since(clock.instant().minus(lookBack));
+            return last == null ? fallback : new LogStart.After(last, fallback);
         }
 
         @Override
         public void handle(List<LogEntry> entries) {
             board.read(entries);
-            last = Position.of(entries.getLast());
+            last = LogPosition.of(entries.getLast());
         }
     }
 }

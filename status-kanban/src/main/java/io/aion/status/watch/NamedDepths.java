@@ -1,7 +1,7 @@
 package io.aion.status.watch;
 
 import io.aion.spring.ManagementQueues;
-import io.aion.spring.ManagementQueues.Queue;
+import io.aion.spring.ManagementQueues.QueueStats;
 import io.aion.spring.NamedQueueFile;
 import io.aion.spring.NamedQueueFile.QueueReader;
 import io.aion.status.board.Depths;
@@ -22,21 +22,21 @@ import java.util.stream.Collectors;
  * @param lossUnknownSince when the earliest recent overflow of such a queue began. RabbitMQ may have dropped messages
  *     since then
  */
-record NamedDepths(Map<QueueReader, Queue> queues, Optional<Instant> lossUnknownSince) {
+record NamedDepths(Map<QueueReader, QueueStats> queues, Optional<Instant> lossUnknownSince) {
 
     static final NamedDepths NONE = new NamedDepths(Map.of(), Optional.empty());
 
     static NamedDepths read(NamedQueueFile.Content named, ManagementQueues management) throws IOException {
-        Map<QueueReader, Queue> queues = new HashMap<>();
+        Map<QueueReader, QueueStats> queues = new HashMap<>();
         // Count a shared queue only once, for its first reader.
         var byHost = named.readers().stream()
                 .filter(QueueReader::first)
                 .collect(Collectors.groupingBy(QueueReader::virtualHost));
         for (var host : byHost.entrySet()) {
             try {
-                Map<String, Queue> all = management.read(host.getKey());
+                Map<String, QueueStats> all = management.read(host.getKey());
                 for (QueueReader reader : host.getValue()) {
-                    if (all.get(reader.queue()) instanceof Queue queue && queue.counted()) {
+                    if (all.get(reader.queue()) instanceof QueueStats queue && queue.hasCounts()) {
                         queues.put(reader, queue);
                     }
                 }
@@ -56,9 +56,9 @@ record NamedDepths(Map<QueueReader, Queue> queues, Optional<Instant> lossUnknown
     Depths addTo(Map<Instance, Long> waiting, Map<Instance, Count> counted, long dead, long unrouted) {
         Map<Instance, Double> rates = new HashMap<>();
         queues.forEach((reader, queue) -> {
-            Count named = new Count(queue.ready() + queue.unacknowledged(), queue.unacknowledged(), queue.left());
+            Count named = new Count(queue.ready() + queue.unacknowledged(), queue.unacknowledged(), queue.consumed());
             waiting.merge(reader.instance(), named.waiting(), Long::sum);
-            rates.put(reader.instance(), queue.leftRate());
+            rates.put(reader.instance(), queue.consumeRate());
             // If the instance does not read its input queue, AION forwards those kanban to the named queue. Then only
             // the named queue shows how many are unacknowledged (held) or done (left).
             counted.merge(

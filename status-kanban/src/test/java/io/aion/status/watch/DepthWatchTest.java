@@ -51,7 +51,7 @@ class DepthWatchTest {
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
     private final LiveBoard board = new LiveBoard(new Board.Limits(10, 100, 100, Duration.ofMillis(1)), CLOCK);
     private final LogWatch log = new LogWatch(
-            LogReaderFactory.separate(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
+            LogReaderFactory.unshared(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
     private final HttpServer management =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final AtomicInteger asked = new AtomicInteger();

@@ -49,7 +49,7 @@ class WatchTest {
     private final LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, CLOCK);
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
     private final LogWatch log = new LogWatch(
-            LogReaderFactory.separate(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
+            LogReaderFactory.unshared(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
 
     @TempDir
     private static Path home;

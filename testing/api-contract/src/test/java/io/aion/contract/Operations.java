@@ -2,8 +2,8 @@ package io.aion.contract;
 
 import io.aion.contract.SourceComments.Comment;
 import io.aion.spring.AionService;
-import io.aion.spring.Answers;
-import io.aion.spring.QueryNames;
+import io.aion.spring.ResponseType;
+import io.aion.spring.QueryParameterNames;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.SpecVersion;
@@ -22,11 +22,11 @@ record Operations(SourceComments comments) implements GlobalOperationComponentsC
 
     @Override
     public Operation customize(Operation operation, Components components, HandlerMethod method) {
-        if (method.getMethodAnnotation(Answers.class) instanceof Answers answers) {
+        if (method.getMethodAnnotation(ResponseType.class) instanceof ResponseType answers) {
             MediaType body = new MediaType()
                     .schema(SpringDocAnnotationsUtils.extractSchema(
                             components, answers.value(), null, null, SpecVersion.V31));
-            operation.getResponses().get("200").content(new Content().addMediaType(answers.as(), body));
+            operation.getResponses().get("200").content(new Content().addMediaType(answers.mediaType(), body));
         }
         return customize(operation, method);
     }
@@ -34,7 +34,7 @@ record Operations(SourceComments comments) implements GlobalOperationComponentsC
     @Override
     public Operation customize(Operation operation, HandlerMethod method) {
         for (MethodParameter parameter : method.getMethodParameters()) {
-            if (parameter.getParameterAnnotation(QueryNames.class) instanceof QueryNames names) {
+            if (parameter.getParameterAnnotation(QueryParameterNames.class) instanceof QueryParameterNames names) {
                 operation.getParameters().removeIf(whole -> whole.getIn().equals("query"));
                 for (String name : names.value()) {
                     operation.addParametersItem(new QueryParameter().name(name).schema(new StringSchema()));

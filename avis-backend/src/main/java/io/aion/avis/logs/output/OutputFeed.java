@@ -6,7 +6,7 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.store.LogSourceRunner;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.json.JsonErrors;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -79,7 +79,7 @@ public final class OutputFeed implements AutoCloseable {
         ServiceRequest request = new ServiceRequest("POST", address.get() + OUTPUT_PATH, IDLE_TIMEOUT)
                 .connectTimeout(CONNECT_TIMEOUT)
                 .json(new ResumeRequest(readPositions));
-        try (ServiceAnswer response = request.send()) {
+        try (ServiceResponse response = request.send()) {
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(response.orThrow().body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null && !runner.isClosed(); line = lines.readLine()) {

@@ -40,7 +40,7 @@ public final class LineErasureController {
     }
 
     /** Erases the matching log lines, and responds when it has finished. Searching all lines can take a while. */
-    @PostMapping(Wanted.LINES)
+    @PostMapping(Wanted.LOG_LINES_PATH)
     Erased erase(@RequestBody Wanted wanted) throws InterruptedException {
         if (!writer.indexLoaded().isDone() || !writer.problem().isEmpty()) {
             throw ProblemException.unavailable("MongoDB does not answer");
@@ -54,7 +54,7 @@ public final class LineErasureController {
                 // Do this even if no line matched, because copies can outlive their lines.
                 copyHolders.forEach(holder -> holder.erase(isErased));
                 if (wanted.person() != null) {
-                    copyHolders.forEach(holder -> holder.erasePerson(wanted::isBefore));
+                    copyHolders.forEach(holder -> holder.erasePerson(wanted::isBeforeCutoff));
                 }
             }
             return new Erased(count, "");
@@ -74,8 +74,8 @@ public final class LineErasureController {
         Span span = request.span();
         return span == null
                 ? request.person() != null
-                        && (request.isBefore(Instant.ofEpochMilli(block.minTimestamp()))
-                                || request.isBefore(Instant.ofEpochMilli(block.maxTimestamp())))
+                        && (request.isBeforeCutoff(Instant.ofEpochMilli(block.minTimestamp()))
+                                || request.isBeforeCutoff(Instant.ofEpochMilli(block.maxTimestamp())))
                 : block.service().equals(span.service())
                         && block.maxTimestamp() >= span.from().toEpochMilli()
                         && block.minTimestamp() < span.to().toEpochMilli();

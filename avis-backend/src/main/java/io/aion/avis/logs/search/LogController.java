@@ -2,10 +2,10 @@ package io.aion.avis.logs.search;
 
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.store.LogWriter;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
-import io.aion.spring.QueryNames;
-import io.aion.spring.Watchers;
+import io.aion.spring.QueryParameterNames;
+import io.aion.spring.EventSubscribers;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class LogController {
     private final LogSearch search;
     private final LineContextSearch contextSearch;
     private final LiveLineBroadcaster broadcaster;
-    private final Watchers eventStreams;
+    private final EventSubscribers eventStreams;
     private final JsonMapper json;
     private final Clock clock;
 
@@ -65,7 +65,7 @@ public final class LogController {
         this.search = search;
         this.contextSearch = contextSearch;
         this.broadcaster = broadcaster;
-        this.eventStreams = new Watchers("new lines", context);
+        this.eventStreams = new EventSubscribers("new lines", context);
         this.json = json;
         this.clock = clock;
     }
@@ -73,7 +73,7 @@ public final class LogController {
     /** Searches stored log lines by text, service, level and time. Returns the newest first. */
     @GetMapping
     LineView.Page find(
-            @QueryNames({"text", "service", "number", "level", "from", "to", "limit", "page"}) @RequestParam
+            @QueryParameterNames({"text", "service", "number", "level", "from", "to", "limit", "page"}) @RequestParam
                     MultiValueMap<String, String> parameters)
             throws InterruptedException {
         LogQuery query = LogQuery.forSearch(parameters, clock.instant());
@@ -130,9 +130,9 @@ public final class LogController {
 
     /** Streams new log lines as server-sent events. */
     @GetMapping("/events")
-    @Answers(value = LineView.News.class, as = "text/event-stream")
+    @ResponseType(value = LineView.News.class, mediaType = "text/event-stream")
     void events(
-            @QueryNames({"text", "service", "number", "level"}) @RequestParam MultiValueMap<String, String> parameters,
+            @QueryParameterNames({"text", "service", "number", "level"}) @RequestParam MultiValueMap<String, String> parameters,
             HttpServletResponse response)
             throws InterruptedException {
         LogQuery query = LogQuery.forLive(parameters);

@@ -109,7 +109,7 @@ record LogQuery(String text, String service, int instanceNumber, LineLevel minLe
             String value = get(name, "");
             return value.isEmpty()
                     ? fallback
-                    : TimeParameter.require(name, value, now).toEpochMilli();
+                    : TimeParameter.parseOrReject(name, value, now).toEpochMilli();
         }
 
         LineLevel getLevel() {

@@ -88,7 +88,7 @@ public final class LogStore implements AutoCloseable {
                         .toList(),
                 Lines::id);
         upsert(
-                database.durable(),
+                database.durableTemplate(),
                 blocks.stream().map(item -> BlockDocument.of(item.block())).toList(),
                 BlockDocument::id);
     }
@@ -117,8 +117,8 @@ public final class LogStore implements AutoCloseable {
         List<Long> ids =
                 Stream.concat(deleted.stream(), emptied.stream()).map(Block::id).toList();
         database.template().remove(query(where(ID_FIELD).in(ids)), Lines.class);
-        upsert(database.durable(), emptied.stream().map(BlockDocument::of).toList(), BlockDocument::id);
-        database.durable()
+        upsert(database.durableTemplate(), emptied.stream().map(BlockDocument::of).toList(), BlockDocument::id);
+        database.durableTemplate()
                 .remove(query(where(ID_FIELD).in(deleted.stream().map(Block::id).toList())), BlockDocument.class);
     }
 

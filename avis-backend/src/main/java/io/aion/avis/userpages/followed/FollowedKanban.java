@@ -2,7 +2,7 @@ package io.aion.avis.userpages.followed;
 
 import io.aion.avis.series.SeriesStore;
 import io.aion.kanban.Kanban;
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
 import io.aion.rules.TagValues;
@@ -68,7 +68,7 @@ public final class FollowedKanban {
     /** The microservices of which pages need anything: whole kanban or single fields. */
     private Set<String> sourceServices = Set.of();
 
-    private @Nullable Position logPosition;
+    private @Nullable LogPosition logPosition;
     private boolean hasUnsavedChanges;
 
     /**
@@ -126,7 +126,7 @@ public final class FollowedKanban {
     }
 
     /** Returns the position of the last processed log entry, or null. */
-    public synchronized @Nullable Position logPosition() {
+    public synchronized @Nullable LogPosition logPosition() {
         return logPosition;
     }
 
@@ -136,7 +136,7 @@ public final class FollowedKanban {
      * @param isLive false while the feed catches up after a restart. Browsers may have seen these kanban already, so they
      *     receive only each microservice's latest kanban
      */
-    public synchronized boolean add(List<LoggedKanban> kanban, Position lastPosition, boolean isLive) {
+    public synchronized boolean add(List<LoggedKanban> kanban, LogPosition lastPosition, boolean isLive) {
         long positionBefore = recent.position();
         for (LoggedKanban logged : kanban) {
             List<FieldPath> shownFields = fields.stream()

@@ -1,6 +1,6 @@
 package io.aion.avis.userpages.followed;
 
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.services.ShowItem.FieldPath;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ public final class LatestPageData {
      * @param things the values of tiles and rows; null if an earlier release wrote the file
      */
     record Stored(
-            @Nullable Position read,
+            @Nullable LogPosition read,
             long hole,
             List<LatestKanban> kanban,
             Map<String, FieldValue> values,
@@ -55,7 +55,7 @@ public final class LatestPageData {
         return things;
     }
 
-    Stored toStored(@Nullable Position logPosition) {
+    Stored toStored(@Nullable LogPosition logPosition) {
         return new Stored(logPosition, gapPosition, List.copyOf(latestByService.values()), Map.copyOf(valuesByField), things.toStored());
     }
 

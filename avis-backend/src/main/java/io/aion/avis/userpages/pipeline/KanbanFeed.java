@@ -8,8 +8,8 @@ import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
 import io.aion.log.LogReader;
 import io.aion.log.LogReaderSettings;
-import io.aion.log.Position;
-import io.aion.log.Start;
+import io.aion.log.LogPosition;
+import io.aion.log.LogStart;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.ServicesFile;
 import io.aion.services.UserPage;
@@ -254,12 +254,12 @@ public final class KanbanFeed implements AutoCloseable {
          * Where to start reading if there is no saved position. Once the log has been opened, "now" is replaced by a
          * fixed time. A reconnect then does not skip the kanban that RabbitMQ accepted meanwhile.
          */
-        private Start initialStart;
+        private LogStart initialStart;
         /** Whether the backlog from before the start has been read. */
         private boolean caughtUp;
 
         FeedHandler(boolean shouldLookBack) {
-            initialStart = shouldLookBack ? new Start.Since(clock.instant().minus(LOOK_BACK)) : new Start.Now();
+            initialStart = shouldLookBack ? new LogStart.Since(clock.instant().minus(LOOK_BACK)) : new LogStart.Now();
             caughtUp = !shouldLookBack;
             if (!shouldLookBack) {
                 followed.markGap();
@@ -267,11 +267,11 @@ public final class KanbanFeed implements AutoCloseable {
         }
 
         @Override
-        public Start startPoint() {
-            Position savedPosition = followed.logPosition();
+        public LogStart startPoint() {
+            LogPosition savedPosition = followed.logPosition();
             return savedPosition == null
                     ? initialStart
-                    : new Start.After(savedPosition, new Start.Since(clock.instant().minus(LOOK_BACK)));
+                    : new LogStart.After(savedPosition, new LogStart.Since(clock.instant().minus(LOOK_BACK)));
         }
 
         @Override
@@ -281,8 +281,8 @@ public final class KanbanFeed implements AutoCloseable {
 
         @Override
         public void onOpened(long missedEntries) {
-            if (initialStart instanceof Start.Now) {
-                initialStart = new Start.Since(clock.instant());
+            if (initialStart instanceof LogStart.Now) {
+                initialStart = new LogStart.Since(clock.instant());
             }
             if (missedEntries > 0) {
                 followed.markGap();
@@ -306,7 +306,7 @@ public final class KanbanFeed implements AutoCloseable {
             List<LoggedKanban> kanban = entries.stream()
                     .flatMap(entry -> LoggedKanban.of(entry).stream())
                     .toList();
-            boolean changed = followed.add(kanban, Position.of(entries.getLast()), caughtUp);
+            boolean changed = followed.add(kanban, LogPosition.of(entries.getLast()), caughtUp);
             if (collectReplies(kanban) || changed) {
                 changes.raise();
             }

@@ -4,7 +4,7 @@ import io.aion.avis.signin.ProblemResponses;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.spring.ProblemException;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import java.io.IOException;
 import java.net.URI;
@@ -79,14 +79,14 @@ public final class ServiceCalls {
     }
 
     /** Opens a stream that has an event for each new static kanban of the topic. */
-    ServiceAnswer openStaticEvents(String topic) throws InterruptedException {
+    ServiceResponse openStaticEvents(String topic) throws InterruptedException {
         return sendOrThrow(STATUS_KANBAN, "GET", "/api/static/" + topic + "/events", NO_BODY);
     }
 
     /**
      * Requests a file by the query of its signed link, with any range headers. The response may have an error status.
      */
-    public ServiceAnswer fetchFile(String method, String query, Map<String, String> headers) throws InterruptedException {
+    public ServiceResponse fetchFile(String method, String query, Map<String, String> headers) throws InterruptedException {
         return send(SERVICE_BROKER, method, "/api/data?" + query, headers, NO_BODY);
     }
 
@@ -132,8 +132,8 @@ public final class ServiceCalls {
     }
 
     private JsonNode get(String service, String path) throws InterruptedException {
-        try (ServiceAnswer response = sendOrThrow(service, "GET", path, NO_BODY)) {
-            return response.json(JsonNode.class);
+        try (ServiceResponse response = sendOrThrow(service, "GET", path, NO_BODY)) {
+            return response.readJson(JsonNode.class);
         } catch (IOException e) {
             throw ProblemException.unavailable("a service of AION broke off its answer");
         }
@@ -143,8 +143,8 @@ public final class ServiceCalls {
         return readJson(sendOrThrow(STATUS_KANBAN, method, path, body));
     }
 
-    private ServiceAnswer sendOrThrow(String service, String method, String path, byte[] body) throws InterruptedException {
-        ServiceAnswer response = send(service, method, path, Map.of("Content-Type", "application/json"), body);
+    private ServiceResponse sendOrThrow(String service, String method, String path, byte[] body) throws InterruptedException {
+        ServiceResponse response = send(service, method, path, Map.of("Content-Type", "application/json"), body);
         if (response.isError()) {
             throw ProblemResponses.of(
                     HttpStatus.valueOf(response.status()),
@@ -153,7 +153,7 @@ public final class ServiceCalls {
         return response;
     }
 
-    private ServiceAnswer send(String service, String method, String path, Map<String, String> headers, byte[] body)
+    private ServiceResponse send(String service, String method, String path, Map<String, String> headers, byte[] body)
             throws InterruptedException {
         URI address =
                 dependencies.serviceLocations().addressOf(service).orElseThrow(() -> ProblemException.unavailable("AION is starting"));
@@ -174,7 +174,7 @@ public final class ServiceCalls {
         }
     }
 
-    private static JsonNode readJson(ServiceAnswer response) {
+    private static JsonNode readJson(ServiceResponse response) {
         try (response) {
             byte[] bytes = response.body().readNBytes(MAX_TOPIC_BYTES + 1);
             if (bytes.length > MAX_TOPIC_BYTES) {

@@ -1,6 +1,6 @@
 package io.aion.avis.userpages.pipeline;
 
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -128,7 +128,7 @@ public final class TopicWatches implements AutoCloseable {
         }
 
         private void listenOnce() throws InterruptedException {
-            try (ServiceAnswer events = calls.openStaticEvents(topic)) {
+            try (ServiceResponse events = calls.openStaticEvents(topic)) {
                 byte[] ignored = new byte[8192];
                 // The content of an event does not matter: any data triggers a new read of the topic.
                 while (events.body().read(ignored) >= 0) {

@@ -59,7 +59,7 @@ final class PageFolder extends ResourceHttpRequestHandler {
     /** Serves the file for a decoded path, which must start with a slash. */
     void serve(String path, HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
-        if (!ApiGuard.isReading(request)) {
+        if (!ApiGuard.isReadOnly(request)) {
             throw ProblemResponses.of(HttpStatus.METHOD_NOT_ALLOWED, "the files of a page can only be read");
         }
         Path file = find(path.endsWith("/") ? path + "index.html" : path)

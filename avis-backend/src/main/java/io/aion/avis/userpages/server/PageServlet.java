@@ -12,7 +12,7 @@ import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ProblemException;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -133,7 +133,7 @@ public final class PageServlet extends HttpServlet {
 
     private void serveScreen(String path, HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
-        if (!ApiGuard.isReading(request)
+        if (!ApiGuard.isReadOnly(request)
                 || !SCREEN_FILE_PATHS.matcher(path).matches()
                 || !dependencies.frontendFiles().send(path.equals("/") ? SCREEN_HTML : path, request, response)) {
             throw ProblemException.notFound("this screen has no such file");
@@ -270,7 +270,7 @@ public final class PageServlet extends HttpServlet {
         Map<String, String> rangeHeaders = Stream.of("Range", "If-Range")
                 .filter(name -> request.getHeader(name) != null)
                 .collect(Collectors.toMap(name -> name, request::getHeader));
-        try (ServiceAnswer file =
+        try (ServiceResponse file =
                 pipeline.calls().fetchFile(request.getMethod(), String.valueOf(request.getQueryString()), rangeHeaders)) {
             response.setStatus(file.status());
             RELAYED_FILE_HEADERS.forEach(name -> file.header(name).ifPresent(value -> response.setHeader(name, value)));

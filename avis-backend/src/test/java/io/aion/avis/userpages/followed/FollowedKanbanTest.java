@@ -8,7 +8,7 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
-import io.aion.log.Position;
+import io.aion.log.LogPosition;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.services.ShowItem.FieldPath;
 import io.aion.services.parser.ServicesParser;
@@ -54,7 +54,7 @@ class FollowedKanbanTest {
     @BeforeEach
     void start() throws IOException {
         series = new SeriesStore(home.resolve("curves"), clock);
-        DataLinks links = new DataLinks(ApiToken.of(new AionHome(home)), clock);
+        DataLinks links = new DataLinks(ApiToken.readOrCreate(new AionHome(home)), clock);
         followed = new FollowedKanban(new AtomicFile(home.resolve("followed")), series, links, clock);
         followed.configure(ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
@@ -95,7 +95,7 @@ class FollowedKanbanTest {
         finish("press", "{'oil':{'bar':240},'order':340123450000000017}");
         String link = link();
         restartAfter(Duration.ofDays(3));
-        assertThat(followed.logPosition()).extracting(Position::offset).isEqualTo(offset);
+        assertThat(followed.logPosition()).extracting(LogPosition::offset).isEqualTo(offset);
         assertThat(followed.since(asleep, DOOR).kanban().getFirst().kanban().json())
                 .contains("Kim \ud83d");
         assertThat(link()).isNotEqualTo(link).startsWith("/aion/file?path=door_1%2Fa+b.jpg&");
@@ -217,6 +217,6 @@ class FollowedKanbanTest {
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         LogEntry entry = new LogEntry(
                 ++offset, 0, TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), "after." + service, "default.1", body);
-        followed.add(LoggedKanban.of(entry), Position.of(entry), true);
+        followed.add(LoggedKanban.of(entry), LogPosition.of(entry), true);
     }
 }

@@ -27,6 +27,6 @@ class PlantWatchTest {
     }
 
     private boolean locks(PipelineTrouble kind, String service) {
-        return PlantWatch.disablesControls(kind.about(service, "").withFigures(Map.of("number", 1.0)), file);
+        return PlantWatch.disablesControls(kind.createAlert(service, "").withFigures(Map.of("number", 1.0)), file);
     }
 }

@@ -1,7 +1,7 @@
 package io.aion.broker.api.data;
 
 import io.aion.spring.AionHome;
-import io.aion.spring.Answers;
+import io.aion.spring.ResponseType;
 import io.aion.spring.ApiToken;
 import io.aion.spring.DataLinks;
 import io.aion.spring.ProblemException;
@@ -51,7 +51,7 @@ public final class DataController {
      * ({@code until}) and its signature ({@code proof}).
      */
     @GetMapping("/api/data")
-    @Answers(as = "*/*")
+    @ResponseType(mediaType = "*/*")
     public void file(
             @RequestParam String path,
             @RequestParam long until,

@@ -1,7 +1,7 @@
 package io.aion.broker.runtime.pods;
 
 import io.aion.spring.AionService;
-import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,8 +70,8 @@ public final class PodSurvey {
      * unhealthy service responds with 503.
      */
     private static JsonNode get(String url) {
-        try (ServiceAnswer answer = new ServiceRequest("GET", url, TIMEOUT).send()) {
-            return answer.json(JsonNode.class);
+        try (ServiceResponse answer = new ServiceRequest("GET", url, TIMEOUT).send()) {
+            return answer.readJson(JsonNode.class);
         } catch (IOException e) {
             return MissingNode.getInstance();
         }

@@ -67,7 +67,7 @@ class DataControllerTest {
                         "--management.endpoint.health.validate-group-membership=false",
                         "--aion.home=" + home);
         data = Files.createDirectories(home.toRealPath().resolve("Data"));
-        links = new DataLinks(ApiToken.of(new AionHome(home)), Clock.systemUTC());
+        links = new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.systemUTC());
         Files.createDirectories(data.resolve("camera_1"));
     }
 
@@ -167,8 +167,8 @@ class DataControllerTest {
     void onlyWhatTheLogNamesHasALink() throws Exception {
         Files.writeString(data.resolve("camera_1/other"), "other");
         String path = "camera_1/other";
-        DataLinks foreign = new DataLinks(ApiToken.of(new AionHome(elsewhere)), Clock.systemUTC());
-        DataLinks old = new DataLinks(ApiToken.of(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+        DataLinks foreign = new DataLinks(ApiToken.readOrCreate(new AionHome(elsewhere)), Clock.systemUTC());
+        DataLinks old = new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         assertThat(send(request(links.urlFor(path))).statusCode()).isEqualTo(200);
         assertThat(send(request(foreign.urlFor(path))).statusCode()).isEqualTo(404);
         assertThat(send(request(old.urlFor(path))).statusCode()).isEqualTo(404);

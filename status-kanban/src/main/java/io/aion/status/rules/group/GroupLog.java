@@ -144,8 +144,8 @@ final class GroupLog implements AutoCloseable {
     private void sendNotice(Instance from, String key, String type, byte[] body) {
         boolean compress = GzippedBody.isCompressible(body);
         PublishTarget target = new PublishTarget(Names.afterExchange(from.service()), key);
-        String sentType = compress ? type + GzippedBody.SUFFIX : type;
-        byte[] sent = compress ? GzippedBody.pack(body) : body;
+        String sentType = compress ? type + GzippedBody.CONTENT_TYPE_SUFFIX : type;
+        byte[] sent = compress ? GzippedBody.compress(body) : body;
         send(from, sent.length, to -> to.sendNotice(target, from.service(), from.number(), sentType, sent));
     }
 

@@ -16,11 +16,11 @@ import java.util.Optional;
  * the purged kanban as lost. The notice has the routing key of a progress report, so that readers other than the live
  * status skip it.
  */
-public final class EmptiedNotice {
+public final class PurgeNotice {
 
     private static final String TYPE = "aion-emptied";
 
-    private EmptiedNotice() {}
+    private PurgeNotice() {}
 
     /**
      * Publishes the notice directly to the log. RabbitMQ's {@code CC} header delivers it there, whatever the routing

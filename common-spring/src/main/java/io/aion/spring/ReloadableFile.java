@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param <T> the parsed content
  */
-public final class FollowedFile<T> {
+public final class ReloadableFile<T> {
 
-    private static final Logger log = LoggerFactory.getLogger(FollowedFile.class);
+    private static final Logger log = LoggerFactory.getLogger(ReloadableFile.class);
 
     /** One byte more than the parser accepts, so that it detects an oversized file. */
     private static final int MAX_BYTES = (1 << 20) + 1;
@@ -34,42 +34,42 @@ public final class FollowedFile<T> {
      * How long a changed file must stay unchanged before it is parsed. This exceeds the gap between two writes of an
      * editor or a copy command.
      */
-    private static final Duration SETTLE = Duration.ofMillis(100);
+    private static final Duration DEBOUNCE_DELAY = Duration.ofMillis(100);
 
     /**
      * The result of parsing.
      *
      * @param value the content; empty if the file has an error
      */
-    public record Answer<T>(Optional<T> value, List<Fault> faults) {}
+    public record ParseResult<T>(Optional<T> value, List<Fault> faults) {}
 
     private final Path file;
-    private final AtomicFile lastValid;
-    private final Function<byte[], Answer<T>> parser;
+    private final AtomicFile lastValidCopy;
+    private final Function<byte[], ParseResult<T>> parser;
     private T value;
     private List<Fault> faults = List.of();
     private byte @Nullable [] lastContent;
     /** The valid content that {@link #save} has yet to write, or null. */
-    private @Nullable String unsaved;
+    private @Nullable String unsavedContent;
 
-    private String readError = "";
+    private String lastReadError = "";
 
     /**
      * Starts with the last valid content if the file exists, and otherwise with the fallback.
      *
-     * @param lastValid stores a copy of the last valid file
+     * @param lastValidCopy stores a copy of the last valid file
      * @param parser parses the content, and must not throw
      * @param fallback the value until valid content has been read
      */
-    public FollowedFile(Path file, AtomicFile lastValid, Function<byte[], Answer<T>> parser, T fallback) {
+    public ReloadableFile(Path file, AtomicFile lastValidCopy, Function<byte[], ParseResult<T>> parser, T fallback) {
         this.file = file;
-        this.lastValid = lastValid;
+        this.lastValidCopy = lastValidCopy;
         this.parser = parser;
         this.value = fallback;
         try {
-            byte[] before = lastValid.read().getBytes(StandardCharsets.UTF_8);
+            byte[] savedContent = lastValidCopy.read().getBytes(StandardCharsets.UTF_8);
             if (Files.exists(file)) {
-                value = parser.apply(before).value().orElse(fallback);
+                value = parser.apply(savedContent).value().orElse(fallback);
             }
         } catch (IOException e) {
             log.warn("the last valid {} can't be read: {}", file.getFileName(), e.toString());
@@ -86,7 +86,7 @@ public final class FollowedFile<T> {
      *
      * @throws IOException if it cannot be read
      */
-    public byte[] content() throws IOException {
+    public byte[] readContent() throws IOException {
         try (var in = Files.newInputStream(file)) {
             return in.readNBytes(MAX_BYTES);
         } catch (NoSuchFileException e) {
@@ -102,14 +102,14 @@ public final class FollowedFile<T> {
     /** Reads the file again if it has changed. */
     public synchronized void reload() {
         try {
-            byte[] content = content();
-            readError = "";
+            byte[] content = readContent();
+            lastReadError = "";
             if (Arrays.equals(content, lastContent)) {
                 return;
             }
-            Thread.sleep(SETTLE);
+            Thread.sleep(DEBOUNCE_DELAY);
             // Accept only stable content: a partly written file may be valid but incomplete.
-            if (Arrays.equals(content, content())) {
+            if (Arrays.equals(content, readContent())) {
                 lastContent = content;
                 apply(content);
             }
@@ -121,21 +121,21 @@ public final class FollowedFile<T> {
     }
 
     private void apply(byte[] content) {
-        Answer<T> answer = parser.apply(content);
-        faults = answer.faults();
-        String lines = String.join("\n  ", faults.stream().map(Fault::toString).toList());
-        if (answer.value().isEmpty()) {
-            log.error("{} has errors and changes nothing:\n  {}", file, lines);
+        ParseResult<T> result = parser.apply(content);
+        faults = result.faults();
+        String faultText = String.join("\n  ", faults.stream().map(Fault::toString).toList());
+        if (result.value().isEmpty()) {
+            log.error("{} has errors and changes nothing:\n  {}", file, faultText);
             return;
         }
         if (!faults.isEmpty()) {
-            log.warn("{}:\n  {}", file, lines);
+            log.warn("{}:\n  {}", file, faultText);
         }
-        if (!answer.value().get().equals(value)) {
+        if (!result.value().get().equals(value)) {
             log.info("{} is in effect", file);
         }
-        value = answer.value().get();
-        unsaved = new String(TextEncoding.toUtf8(content), StandardCharsets.UTF_8);
+        value = result.value().get();
+        unsavedContent = new String(TextEncoding.toUtf8(content), StandardCharsets.UTF_8);
     }
 
     /**
@@ -143,14 +143,14 @@ public final class FollowedFile<T> {
      * free up a full disk first.
      */
     public synchronized void save() {
-        if (unsaved == null) {
+        if (unsavedContent == null) {
             return;
         }
         try {
-            if (!lastValid.read().equals(unsaved)) {
-                lastValid.write(unsaved);
+            if (!lastValidCopy.read().equals(unsavedContent)) {
+                lastValidCopy.write(unsavedContent);
             }
-            unsaved = null;
+            unsavedContent = null;
         } catch (IOException e) {
             log.debug("no copy of {} was kept yet", file, e);
         }
@@ -158,8 +158,8 @@ public final class FollowedFile<T> {
 
     /** Reports a read error once. */
     private void reportReadError(IOException e) {
-        if (!readError.equals(e.toString())) {
-            readError = e.toString();
+        if (!lastReadError.equals(e.toString())) {
+            lastReadError = e.toString();
             lastContent = null;
             log.error("{} can't be read, what the last valid one said stays in effect: {}", file, e.toString());
             faults = List.of(new Fault(

@@ -6,10 +6,10 @@ package io.aion.log;
  * @param offset the offset of the last processed entry
  * @param id that entry's {@link LogEntry#id()}, which reveals a stream that was recreated under the same name
  */
-public record Position(long offset, String id) {
+public record LogPosition(long offset, String id) {
 
     /** Returns the position of an entry. For a batch, the ID is that of its last kanban. */
-    public static Position of(LogEntry entry) {
-        return new Position(entry.offset(), entry.unpacked().getLast().id());
+    public static LogPosition of(LogEntry entry) {
+        return new LogPosition(entry.offset(), entry.unpack().getLast().id());
     }
 }

@@ -9,16 +9,16 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /** Periodically refreshes every {@link MeterSource} on one virtual thread. */
-final class MeterRefresh implements SmartLifecycle {
+final class MeterRefresher implements SmartLifecycle {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MeterRefresh.class);
+    private static final Logger LOG = LoggerFactory.getLogger(MeterRefresher.class);
 
     private final List<MeterSource> sources;
     private final Duration interval;
-    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final CountDownLatch stopSignal = new CountDownLatch(1);
     private volatile boolean running;
 
-    MeterRefresh(List<MeterSource> sources, Duration interval) {
+    MeterRefresher(List<MeterSource> sources, Duration interval) {
         this.sources = sources;
         this.interval = interval;
     }
@@ -34,8 +34,8 @@ final class MeterRefresh implements SmartLifecycle {
     private void run() {
         try {
             do {
-                sources.forEach(MeterRefresh::refresh);
-            } while (!stopped.await(interval.toMillis(), TimeUnit.MILLISECONDS));
+                sources.forEach(MeterRefresher::refresh);
+            } while (!stopSignal.await(interval.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -52,7 +52,7 @@ final class MeterRefresh implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        stopped.countDown();
+        stopSignal.countDown();
     }
 
     @Override

@@ -14,30 +14,30 @@ import org.springframework.context.ConfigurableApplicationContext;
  * Serves a limited number of subscribers to an {@link EventStream}. Each holds a server thread until it disconnects or
  * the service stops.
  */
-public final class Watchers {
+public final class EventSubscribers {
 
     /** The maximum number of subscribers, which covers the open browser tabs of one device's users. */
     public static final int MAX_SUBSCRIBERS = 32;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Watchers.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EventSubscribers.class);
     /** The minimum interval between updates. Users could not read faster ones. */
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long UPDATE_INTERVAL_MILLIS = 1_000;
     /** The keep-alive interval. A browser or proxy may drop a connection that is silent for longer. */
-    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
 
-    private final String subject;
+    private final String contentName;
     private final ConfigurableApplicationContext context;
     private final Semaphore slots = new Semaphore(MAX_SUBSCRIBERS);
 
     /**
      * Creates an instance without subscribers.
      *
-     * @param subject a plural noun for the content, used in the error when the limit is reached
+     * @param contentName a plural noun for the content, used in the error when the limit is reached
      * @param context the application context. The streams end when it closes, because a graceful shutdown waits for all
      *     open requests
      */
-    public Watchers(String subject, ConfigurableApplicationContext context) {
-        this.subject = subject;
+    public EventSubscribers(String contentName, ConfigurableApplicationContext context) {
+        this.contentName = contentName;
         this.context = context;
     }
 
@@ -62,16 +62,16 @@ public final class Watchers {
     public void serve(HttpServletResponse response, Iteration iteration) throws InterruptedException {
         if (!slots.tryAcquire()) {
             throw ProblemException.unavailable(
-                    subject + " are shown to " + MAX_SUBSCRIBERS + " pages already; close one");
+                    contentName + " are shown to " + MAX_SUBSCRIBERS + " pages already; close one");
         }
         try {
             EventStream events = new EventStream(response);
             while (!context.isClosed()) {
                 iteration.run(events);
-                events.keepAliveAfter(KEEP_ALIVE);
+                events.sendKeepAliveIfIdle(KEEP_ALIVE_INTERVAL);
             }
         } catch (IOException e) {
-            LOG.debug("a page that watched {} is gone: {}", subject, e.toString());
+            LOG.debug("a page that watched {} is gone: {}", contentName, e.toString());
         } finally {
             slots.release();
         }
@@ -80,23 +80,23 @@ public final class Watchers {
     /**
      * Sends a subscriber each changed value, at most once a second.
      *
-     * @param known the value that the subscriber already has; {@code null} sends the first value immediately
+     * @param initialValue the value that the subscriber already has; {@code null} sends the first value immediately
      * @throws ProblemException if there are already {@link #MAX_SUBSCRIBERS} subscribers
      */
     public <T> void serveChanges(
-            HttpServletResponse response, @Nullable T known, Supplier<T> newest, EventSender<T> sender)
+            HttpServletResponse response, @Nullable T initialValue, Supplier<T> valueSupplier, EventSender<T> sender)
             throws InterruptedException {
         serve(response, new Iteration() {
-            private @Nullable T sent = known;
+            private @Nullable T lastSent = initialValue;
 
             @Override
             public void run(EventStream events) throws IOException, InterruptedException {
-                T value = newest.get();
-                if (!value.equals(sent)) {
+                T value = valueSupplier.get();
+                if (!value.equals(lastSent)) {
                     sender.send(events, value);
-                    sent = value;
+                    lastSent = value;
                 }
-                Thread.sleep(PAUSE_MILLIS);
+                Thread.sleep(UPDATE_INTERVAL_MILLIS);
             }
         });
     }

@@ -17,18 +17,18 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 @Timeout(30)
-class WatchersTest {
+class EventSubscribersTest {
 
     @Test
     void oneTooManyIsRefusedAndAllEndWithTheService() throws Exception {
         try (ExecutorService pages = Executors.newVirtualThreadPerTaskExecutor();
                 GenericApplicationContext service = new GenericApplicationContext()) {
             service.refresh();
-            Watchers watchers = new Watchers("picks", service);
-            CountDownLatch watching = new CountDownLatch(Watchers.MAX_SUBSCRIBERS);
+            EventSubscribers watchers = new EventSubscribers("picks", service);
+            CountDownLatch watching = new CountDownLatch(EventSubscribers.MAX_SUBSCRIBERS);
             CountDownLatch closed = new CountDownLatch(1);
             List<Future<?>> answers = new ArrayList<>();
-            for (int i = 0; i < Watchers.MAX_SUBSCRIBERS; i++) {
+            for (int i = 0; i < EventSubscribers.MAX_SUBSCRIBERS; i++) {
                 answers.add(pages.submit(() -> {
                     watchers.serve(new MockHttpServletResponse(), events -> {
                         watching.countDown();
@@ -56,7 +56,7 @@ class WatchersTest {
             service.refresh();
             MockHttpServletResponse response = new MockHttpServletResponse();
             AtomicInteger number = new AtomicInteger();
-            new Watchers("numbers", service)
+            new EventSubscribers("numbers", service)
                     .serveChanges(
                             response,
                             0,

@@ -11,22 +11,22 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The streamed response to a {@link ServiceRequest}. The reading thread must close it. */
-public final class ServiceAnswer implements AutoCloseable {
+public final class ServiceResponse implements AutoCloseable {
 
     /** The body for every 401 response, because the JDK drops the real one if the request had a body. */
-    private static final String WRONG_TOKEN = """
+    private static final String UNAUTHORIZED_BODY = """
             {"status":401,"detail":"the service that was called wants the token; all services need the same AION_HOME/token"}""";
 
     private final HttpURLConnection connection;
     private final int status;
     private final InputStream body;
 
-    ServiceAnswer(HttpURLConnection connection, int status) throws IOException {
+    ServiceResponse(HttpURLConnection connection, int status) throws IOException {
         this.connection = connection;
         this.status = status;
         if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
             connection.disconnect();
-            body = new ByteArrayInputStream(WRONG_TOKEN.getBytes(StandardCharsets.UTF_8));
+            body = new ByteArrayInputStream(UNAUTHORIZED_BODY.getBytes(StandardCharsets.UTF_8));
         } else if (isError()) {
             body = Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream);
         } else {
@@ -63,11 +63,11 @@ public final class ServiceAnswer implements AutoCloseable {
     /**
      * Returns this response if it was successful.
      *
-     * @throws IOException with the {@link #problem}, for an error status
+     * @throws IOException with the {@link #readErrorDetail}, for an error status
      */
-    public ServiceAnswer orThrow() throws IOException {
+    public ServiceResponse orThrow() throws IOException {
         if (isError()) {
-            throw new IOException(problem());
+            throw new IOException(readErrorDetail());
         }
         return this;
     }
@@ -77,7 +77,7 @@ public final class ServiceAnswer implements AutoCloseable {
      *
      * @throws IOException if the body is incomplete or does not match the type
      */
-    public <T> T json(Class<T> type) throws IOException {
+    public <T> T readJson(Class<T> type) throws IOException {
         try {
             return JsonMapper.shared().readValue(body.readAllBytes(), type);
         } catch (JacksonException e) {
@@ -88,7 +88,7 @@ public final class ServiceAnswer implements AutoCloseable {
     /**
      * Reads the body as an RFC 9457 error, and returns its {@code detail}. Without one, returns a text with the status.
      */
-    public String problem() {
+    public String readErrorDetail() {
         try {
             String detail = JsonMapper.shared().readTree(body).path("detail").asString("");
             return detail.isEmpty() ? "status " + status : detail;

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 /** Declares the query parameters for the OpenAPI document, where a controller method takes them as one map. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)
-public @interface QueryNames {
+public @interface QueryParameterNames {
 
     /** The parameter names, all of which are optional. */
     String[] value();
