@@ -16,7 +16,7 @@ import io.aion.sweeper.api.SweepController;
 import io.aion.sweeper.erase.Eraser;
 import io.aion.sweeper.erase.ErasureClient;
 import io.aion.sweeper.erase.ErasureNotices;
-import io.aion.sweeper.erase.LogCopies;
+import io.aion.sweeper.erase.LogStreamCleaner;
 import io.aion.sweeper.erase.PersonalDataService;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.RulesSource;
@@ -28,7 +28,7 @@ import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.sweep.SweepSettings;
 import io.aion.sweeper.sweep.Sweeper;
 import io.aion.sweeper.tables.DatabasePaths;
-import io.aion.sweeper.tables.Tables;
+import io.aion.sweeper.tables.IgnoreTableReader;
 import io.aion.sweeper.watch.DataPaths;
 import io.aion.sweeper.watch.KanbanWatch;
 import io.aion.sweeper.watch.WatchSettings;
@@ -97,21 +97,21 @@ public class DataSweeperConfiguration {
             ApiToken token,
             BrokerAddress address,
             Clock clock) {
-        Tables tables = new Tables(home.root().resolve(Sweeper.SECRETS), new DataPaths(home.root()));
-        FileEraser files = new FileEraser(
+        IgnoreTableReader tableReader = new IgnoreTableReader(home.root().resolve(Sweeper.SECRETS_DIR), new DataPaths(home.root()));
+        FileEraser fileEraser = new FileEraser(
                 home.root(),
                 kept,
                 waiting,
-                () -> source.database().map(tables::read).orElse(DatabasePaths.NOTHING),
+                () -> source.database().map(tableReader::read).orElse(DatabasePaths.EMPTY),
                 properties.grace(),
                 clock);
         return new Eraser(
                 home.root(),
                 stateDir(home),
                 new ServicesView(home.servicesFile()),
-                files,
+                fileEraser,
                 new ErasureClient(keepers, token),
-                new LogCopies(address, clock),
+                new LogStreamCleaner(address, clock),
                 new ErasureNotices(address, clock),
                 properties.erase().every(),
                 clock);
@@ -137,8 +137,8 @@ public class DataSweeperConfiguration {
             Clock clock,
             MeterRegistry registry) {
         Sweeper sweeper = new Sweeper(home.root(), stateDir(home), settings(properties), source, kept, waiting, clock);
-        AionMeter.SWEPT_FILES.counter(registry, sweeper, Sweeper::files);
-        AionMeter.SWEPT_BYTES.counter(registry, sweeper, Sweeper::bytes);
+        AionMeter.SWEPT_FILES.counter(registry, sweeper, Sweeper::deletedFiles);
+        AionMeter.SWEPT_BYTES.counter(registry, sweeper, Sweeper::deletedBytes);
         AionMeter.SWEEP_LEFT.gauge(registry, () -> sweeper.keptCount(FileVerdict.USED), "used");
         AionMeter.SWEEP_LEFT.gauge(registry, () -> sweeper.keptCount(FileVerdict.KEPT), "kept");
         return sweeper;

@@ -33,7 +33,7 @@ public record DataSweeperProperties(
         @DefaultValue("30s") Duration pause,
         @DefaultValue("1m") Duration grace,
         @DefaultValue("7d") Duration payloadKeep,
-        @DefaultValue SweeperCall sweeper,
+        @DefaultValue OriginalPortSettings sweeper,
         @DefaultValue Erase erase) {
 
     public DataSweeperProperties {
@@ -78,7 +78,7 @@ public record DataSweeperProperties(
      * @param address address to listen on for clients of the original data-sweeper
      * @param port port for clients of the original data-sweeper. The default is 8080, as in the original
      */
-    public record SweeperCall(
+    public record OriginalPortSettings(
             @DefaultValue("false") boolean enabled,
             @DefaultValue("127.0.0.1") String address,
             @DefaultValue("8080") int port) {}

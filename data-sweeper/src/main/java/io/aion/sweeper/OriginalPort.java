@@ -23,7 +23,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 class OriginalPort {
 
     /** A few threads suffice, because sweep requests are rare. */
-    private static final String THREADS = "4";
+    private static final String MAX_THREADS = "4";
 
     @Bean
     WebServerFactoryCustomizer<TomcatWebServerFactory> originalConnector(DataSweeperProperties properties) {
@@ -32,7 +32,7 @@ class OriginalPort {
             connector.setPort(properties.sweeper().port());
             connector.setProperty("address", properties.sweeper().address());
             connector.setProperty("minSpareThreads", "1");
-            connector.setProperty("maxThreads", THREADS);
+            connector.setProperty("maxThreads", MAX_THREADS);
             server.addAdditionalConnectors(connector);
         };
     }

@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class ErasureController {
 
-    private static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9._-]{1,59}");
+    private static final Pattern SERVICE_NAME = Pattern.compile("[A-Za-z0-9._-]{1,59}");
 
     private final Eraser eraser;
     private final Clock clock;
@@ -74,7 +74,7 @@ public final class ErasureController {
             return new View(
                     erasure.id(),
                     erasure.asked(),
-                    erasure.what(),
+                    erasure.description(),
                     erasure.gone(),
                     reasons,
                     erasure.tried(),
@@ -101,27 +101,27 @@ public final class ErasureController {
     /** Lists erasures and retention periods. The response contains no name or ID of a person. */
     @GetMapping("/api/erasures")
     Report report() {
-        return new Report(eraser.erasures().stream().map(View::of).toList(), eraser.terms());
+        return new Report(eraser.erasures().stream().map(View::of).toList(), eraser.retentionStatuses());
     }
 
     /** Erases personal data, or counts it in a dry run. Responds after the first attempt. */
     @PostMapping("/api/erasures")
     @ResponseType(View.class)
     void erase(@RequestBody Request request, HttpServletRequest call, HttpServletResponse response) throws IOException {
-        Eraser.Request checked = validate(request);
+        Eraser.Request validated = validate(request);
         if (!request.dryRun() && eraser.isFull()) {
             throw ProblemException.conflict(
                     "more erasures are open than AION can note; 'aionctl get erasures' says why");
         }
-        Future<Erasure> answer = request.dryRun() ? eraser.plan(checked) : eraser.erase(checked);
-        KeepAliveResponse.write(answer, View::of, response);
+        Future<Erasure> result = request.dryRun() ? eraser.dryRun(validated) : eraser.erase(validated);
+        KeepAliveResponse.write(result, View::of, response);
         if (request.dryRun()) {
             AuditFilter.skip(call);
-        } else if (answer.state() == Future.State.SUCCESS) {
-            View erasure = View.of(answer.resultNow());
+        } else if (result.state() == Future.State.SUCCESS) {
+            View erasure = View.of(result.resultNow());
             AuditFilter.describe(call, erasure.what(), erasure.done() == null ? "begun" : AuditEntry.DONE);
         } else {
-            AuditFilter.describe(call, "", answer.isDone() ? "failed" : "begun");
+            AuditFilter.describe(call, "", result.isDone() ? "failed" : "begun");
         }
     }
 
@@ -148,27 +148,27 @@ public final class ErasureController {
         if (person.length() > Person.MAX_LENGTH) {
             throw ProblemException.badRequest("the ID of a person has at most " + Person.MAX_LENGTH + " characters");
         }
-        if (!person.isEmpty() && eraser.fields().isEmpty()) {
+        if (!person.isEmpty() && eraser.personFields().isEmpty()) {
             throw ProblemException.conflict(
                     "services.yml does not say which fields of the metadata name a person; add them to a"
                             + " microservice, such as personalData: {metadata: [person.id]}");
         }
-        if (!service.isEmpty() && !SERVICE.matcher(service).matches()) {
+        if (!service.isEmpty() && !SERVICE_NAME.matcher(service).matches()) {
             throw ProblemException.badRequest("no microservice can have that name");
         }
         Instant now = clock.instant();
-        Instant from = time("from", request.from(), Instant.EPOCH, now);
-        Instant to = time("to", request.to(), now, now);
+        Instant from = parseTime("from", request.from(), Instant.EPOCH, now);
+        Instant to = parseTime("to", request.to(), now, now);
         if (!from.isBefore(to) || to.isAfter(now)) {
             throw ProblemException.badRequest("from must be before to, and to must not be in the future");
         }
         return new Eraser.Request(person, new Span(service, from, to));
     }
 
-    private static Instant time(String name, @Nullable String value, Instant otherwise, Instant now) {
+    private static Instant parseTime(String parameter, @Nullable String value, Instant defaultValue, Instant now) {
         return value == null || value.isEmpty()
-                ? otherwise
+                ? defaultValue
                 : TimeParameter.parse(value, now)
-                        .orElseThrow(() -> ProblemException.badRequest(name + " must be " + TimeParameter.FORMATS));
+                        .orElseThrow(() -> ProblemException.badRequest(parameter + " must be " + TimeParameter.FORMATS));
     }
 }

@@ -26,7 +26,7 @@ public final class OriginalController {
     /** The path of the only endpoint. */
     public static final String PATH = "/sweeper";
 
-    private static final String EXTENSIONS = "exclude_file_extensions";
+    private static final String EXTENSIONS_KEY = "exclude_file_extensions";
 
     private final Path home;
     private final Sweeper sweeper;
@@ -44,11 +44,11 @@ public final class OriginalController {
         if (!recursive.isMissingNode() && !recursive.isNull() && !recursive.isBoolean()) {
             throw ProblemException.badRequest("'is_recursive' must be true or false");
         }
-        NamePattern excluded = NamePattern.names(texts(asked, "exclude_files"), texts(asked, EXTENSIONS));
-        KeepAliveResponse.write(sweeper.emptyFolder(folder(asked), recursive.asBoolean(false), excluded), response);
+        NamePattern excluded = NamePattern.ofNames(parseStrings(asked, "exclude_files"), parseStrings(asked, EXTENSIONS_KEY));
+        KeepAliveResponse.write(sweeper.emptyFolder(parseFolder(asked), recursive.asBoolean(false), excluded), response);
     }
 
-    private String folder(JsonNode body) throws IOException {
+    private String parseFolder(JsonNode body) throws IOException {
         String path = body.path("dir_path").asString("");
         try {
             String folder = HomePath.normalize(home, path);
@@ -62,20 +62,20 @@ public final class OriginalController {
                 "'dir_path' must be " + home.resolve(RuleScope.DATA) + " or a folder in it, not '" + path + "'");
     }
 
-    private static List<String> texts(JsonNode body, String key) {
-        List<String> texts = new ArrayList<>();
+    private static List<String> parseStrings(JsonNode body, String key) {
+        List<String> values = new ArrayList<>();
         JsonNode list = body.path(key);
         for (JsonNode text : list) {
-            texts.add(text.isString() ? text.stringValue() : "");
+            values.add(text.isString() ? text.stringValue() : "");
         }
         // Validate strictly: a misread exclusion would delete files that the caller wants to keep.
-        if ((!list.isMissingNode() && !list.isNull() && !list.isArray()) || texts.contains("")) {
+        if ((!list.isMissingNode() && !list.isNull() && !list.isArray()) || values.contains("")) {
             throw ProblemException.badRequest("'" + key + "' must be a list of texts, such as [\"a.jpg\"]");
         }
-        if (texts.stream().anyMatch(text -> text.matches("(?s).*[*?].*"))) {
+        if (values.stream().anyMatch(text -> text.matches("(?s).*[*?].*"))) {
             throw ProblemException.badRequest("'" + key + "' has a '*' or '?', but it takes whole "
-                    + (key.equals(EXTENSIONS) ? "extensions, such as jpg" : "names, such as a.jpg"));
+                    + (key.equals(EXTENSIONS_KEY) ? "extensions, such as jpg" : "names, such as a.jpg"));
         }
-        return texts;
+        return values;
     }
 }

@@ -5,7 +5,7 @@ import io.aion.spring.HealthFacts;
 import io.aion.spring.ProblemException;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.KeptFiles.KeptPathException;
-import io.aion.sweeper.rules.Usage;
+import io.aion.sweeper.rules.DiskUsage;
 import io.aion.sweeper.sweep.DiskWatch;
 import io.aion.sweeper.sweep.SweepPlan;
 import io.aion.sweeper.sweep.Sweeper;
@@ -31,13 +31,13 @@ public final class SweepController {
     private static final Logger log = LoggerFactory.getLogger(SweepController.class);
 
     private final Sweeper sweeper;
-    private final KeptFiles kept;
-    private final DiskWatch disks;
+    private final KeptFiles keptFiles;
+    private final DiskWatch diskWatch;
 
-    public SweepController(Sweeper sweeper, KeptFiles kept, DiskWatch disks) {
+    public SweepController(Sweeper sweeper, KeptFiles keptFiles, DiskWatch diskWatch) {
         this.sweeper = sweeper;
-        this.kept = kept;
-        this.disks = disks;
+        this.keptFiles = keptFiles;
+        this.diskWatch = diskWatch;
     }
 
     /** Lists the most recent sweeps, newest first. */
@@ -49,21 +49,21 @@ public final class SweepController {
     /** Returns the usage of each disk, and an estimate of when it will be full. */
     @GetMapping("/api/sweeps/disk")
     DiskWatch.Disks disk() {
-        return disks.disks(sweeper.history());
+        return diskWatch.disks(sweeper.history());
     }
 
     /** Returns the disk figures that the health check evaluates. */
     @GetMapping("/api/facts/data-sweeper")
     HealthFacts.Disk facts() {
-        List<DiskWatch.Disk> all = disk().disks();
-        Stream<Double> full = all.stream()
+        List<DiskWatch.Disk> disks = disk().disks();
+        Stream<Double> usedPercents = disks.stream()
                 .filter(DiskWatch.Disk::staysFull)
                 .map(disk -> Math.ceil(
-                        new Usage(disk.bytes(), disk.freeBytes(), disk.inodes(), disk.freeInodes()).fullest()));
-        Stream<Double> hours = all.stream().flatMap(disk -> Stream.ofNullable(disk.hoursUntilFull()));
+                        new DiskUsage(disk.bytes(), disk.freeBytes(), disk.inodes(), disk.freeInodes()).maxUsedPercent()));
+        Stream<Double> hoursUntilFull = disks.stream().flatMap(disk -> Stream.ofNullable(disk.hoursUntilFull()));
         return new HealthFacts.Disk(
-                full.max(Double::compare).orElse(null),
-                hours.min(Double::compare).orElse(null));
+                usedPercents.max(Double::compare).orElse(null),
+                hoursUntilFull.min(Double::compare).orElse(null));
     }
 
     /** Previews a sweep without deleting anything. */
@@ -83,19 +83,19 @@ public final class SweepController {
     /** Lists the paths that users have protected from deletion. */
     @GetMapping("/api/sweeps/kept")
     Collection<String> kept() {
-        return kept.all();
+        return keptFiles.all();
     }
 
     /** Protects a file or folder from all deletion rules. */
     @PutMapping("/api/sweeps/kept")
     Kept keep(@RequestParam("path") String path) {
-        return change(() -> kept.keep(path));
+        return applyChange(() -> keptFiles.protect(path));
     }
 
     /** Removes the protection of a path, so that the rules apply to it again. */
     @DeleteMapping("/api/sweeps/kept")
     Kept release(@RequestParam("path") String path) {
-        return change(() -> kept.release(path));
+        return applyChange(() -> keptFiles.unprotect(path));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class SweepController {
         String apply() throws KeptPathException, IOException;
     }
 
-    private static Kept change(Change change) {
+    private static Kept applyChange(Change change) {
         try {
             return new Kept(change.apply());
         } catch (KeptPathException e) {

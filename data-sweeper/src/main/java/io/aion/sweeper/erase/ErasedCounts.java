@@ -15,21 +15,21 @@ import java.util.Objects;
  */
 public record ErasedCounts(long files, long bytes, long kanban, long parked, long statics, long lines, Long states) {
 
-    static final ErasedCounts NOTHING = new ErasedCounts(0, 0, 0, 0, 0, 0, 0L);
+    static final ErasedCounts ZERO = new ErasedCounts(0, 0, 0, 0, 0, 0, 0L);
 
     /** Defaults {@code states} to 0, because erasures stored by an earlier release lack that field. */
     public ErasedCounts {
         states = Objects.requireNonNullElse(states, 0L);
     }
 
-    ErasedCounts plus(ErasedCounts more) {
+    ErasedCounts plus(ErasedCounts other) {
         return new ErasedCounts(
-                files + more.files,
-                bytes + more.bytes,
-                kanban + more.kanban,
-                parked + more.parked,
-                statics + more.statics,
-                lines + more.lines,
-                states + more.states);
+                files + other.files,
+                bytes + other.bytes,
+                kanban + other.kanban,
+                parked + other.parked,
+                statics + other.statics,
+                lines + other.lines,
+                states + other.states);
     }
 }

@@ -41,30 +41,30 @@ public final class Eraser implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Eraser.class);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    /** The initial retry delay. Later, the delay is a quarter of the request's age, up to {@link #MAX_RETRY}. */
-    private static final Duration MIN_RETRY = Duration.ofMinutes(1);
+    /** The initial retry delay. Later, the delay is a quarter of the request's age, up to {@link #MAX_RETRY_DELAY}. */
+    private static final Duration MIN_RETRY_DELAY = Duration.ofMinutes(1);
 
-    private static final Duration MAX_RETRY = Duration.ofHours(1);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofHours(1);
 
     private final Path stateDir;
-    private final PersonKey key;
-    private final ServicesView file;
-    private final FileEraser files;
+    private final PersonKey personKey;
+    private final ServicesView servicesView;
+    private final FileEraser fileEraser;
     private final ErasureClient client;
-    private final LogCopies copies;
+    private final LogStreamCleaner logStream;
     private final ErasureNotices notices;
-    private final DataPaths data;
-    private final Erasures erasures;
-    private final FormerServices former;
+    private final DataPaths dataPaths;
+    private final ErasureStore erasures;
+    private final FormerServices formerServices;
     private final RetentionEnforcer retention;
-    private final Duration interval;
+    private final Duration retentionInterval;
     private final Clock clock;
-    private final SteadyClock steady;
+    private final SteadyClock steadyClock;
     private final LogPadding padding;
-    private final Map<String, Instant> nextAttempt = new HashMap<>();
+    private final Map<String, Instant> nextAttemptById = new HashMap<>();
     private final ErasureRequestTimes requestTimes;
 
-    private Instant nextRetention = Instant.MIN;
+    private Instant nextRetentionCheck = Instant.MIN;
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("eraser").factory());
 
@@ -73,45 +73,45 @@ public final class Eraser implements AutoCloseable {
      *
      * @param home AION's home folder
      * @param stateDir folder of the data-sweeper's state files
-     * @param file defines the personal data and its retention periods
-     * @param interval interval between searches for expired data
+     * @param servicesView defines the personal data and its retention periods
+     * @param retentionInterval interval between searches for expired data
      */
     public Eraser(
             Path home,
             Path stateDir,
-            ServicesView file,
-            FileEraser files,
+            ServicesView servicesView,
+            FileEraser fileEraser,
             ErasureClient client,
-            LogCopies copies,
+            LogStreamCleaner logStream,
             ErasureNotices notices,
-            Duration interval,
+            Duration retentionInterval,
             Clock clock) {
         this.stateDir = stateDir;
-        this.key = new PersonKey(stateDir);
-        this.file = file;
-        this.files = files;
+        this.personKey = new PersonKey(stateDir);
+        this.servicesView = servicesView;
+        this.fileEraser = fileEraser;
         this.client = client;
-        this.copies = copies;
+        this.logStream = logStream;
         this.notices = notices;
-        this.data = new DataPaths(home);
-        this.erasures = new Erasures(new AtomicFile(stateDir.resolve("erasures")));
-        this.padding = new LogPadding(new AtomicFile(stateDir.resolve("log-filled")), client, copies);
-        this.former = new FormerServices(new AtomicFile(stateDir.resolve("personal")));
-        this.retention = new RetentionEnforcer(former, files, client, data, clock);
-        this.interval = interval;
+        this.dataPaths = new DataPaths(home);
+        this.erasures = new ErasureStore(new AtomicFile(stateDir.resolve("erasures")));
+        this.padding = new LogPadding(new AtomicFile(stateDir.resolve("log-filled")), client, logStream);
+        this.formerServices = new FormerServices(new AtomicFile(stateDir.resolve("personal")));
+        this.retention = new RetentionEnforcer(formerServices, fileEraser, client, dataPaths, clock);
+        this.retentionInterval = retentionInterval;
         this.clock = clock;
-        this.steady = new SteadyClock(clock);
-        this.requestTimes = new ErasureRequestTimes(steady, clock);
+        this.steadyClock = new SteadyClock(clock);
+        this.requestTimes = new ErasureRequestTimes(steadyClock, clock);
     }
 
     /** Starts the periodic checks and retries. */
     public void start() {
-        long pause = minDelay() / 4;
-        executor.scheduleWithFixedDelay(this::tick, pause, pause, TimeUnit.MILLISECONDS);
+        long tickMillis = minDelayMillis() / 4;
+        executor.scheduleWithFixedDelay(this::tick, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
     }
 
-    private long minDelay() {
-        return Math.min(interval.toMillis(), MIN_RETRY.toMillis());
+    private long minDelayMillis() {
+        return Math.min(retentionInterval.toMillis(), MIN_RETRY_DELAY.toMillis());
     }
 
     /** Returns all requested erasures, newest first. */
@@ -120,8 +120,8 @@ public final class Eraser implements AutoCloseable {
     }
 
     /** Returns the status of each microservice that has a retention period. */
-    public List<Term> terms() {
-        return retention.all();
+    public List<Term> retentionStatuses() {
+        return retention.statuses();
     }
 
     /** Returns whether the limit of open erasures is reached. */
@@ -132,9 +132,9 @@ public final class Eraser implements AutoCloseable {
     /**
      * Returns the metadata fields that identify a person, including those of microservices removed from services.yml.
      */
-    public List<String> fields() {
-        file.reload();
-        return former.fields(file.current());
+    public List<String> personFields() {
+        servicesView.reload();
+        return formerServices.personFields(servicesView.current());
     }
 
     /**
@@ -146,7 +146,7 @@ public final class Eraser implements AutoCloseable {
     public record Request(String person, Span span) {}
 
     /** Counts the data that the request would erase, without changing anything. */
-    public Future<Erasure> plan(Request request) {
+    public Future<Erasure> dryRun(Request request) {
         return executor.submit(() -> attempt(newErasure(request), true));
     }
 
@@ -168,26 +168,26 @@ public final class Eraser implements AutoCloseable {
 
     private int reopenAll() {
         erasures.reopen(clock.instant());
-        nextAttempt.clear();
-        return erasures.open().size();
+        nextAttemptById.clear();
+        return erasures.openErasures().size();
     }
 
     /**
      * Restarts the erasures if a restore has left its marker file. The marker is deleted last, so a crash only repeats
      * the work.
      */
-    private void checkRestore() throws IOException {
-        Path mark = stateDir.resolve("restored");
-        if (Files.exists(mark)) {
+    private void reopenIfRestored() throws IOException {
+        Path marker = stateDir.resolve("restored");
+        if (Files.exists(marker)) {
             log.info("a backup was restored: {} erasures begin again", reopenAll());
-            Files.delete(mark);
+            Files.delete(marker);
         }
     }
 
     private Erasure newErasure(Request request) throws IOException {
         String id = UUID.randomUUID().toString();
-        Erasure.Mark person =
-                request.person().isEmpty() ? null : Erasure.Mark.of(request.person(), Erasure.key(id, key.read()));
+        Erasure.HashedId person =
+                request.person().isEmpty() ? null : Erasure.HashedId.of(request.person(), Erasure.hashKey(id, personKey.readOrCreate()));
         return Erasure.of(
                 id, clock.instant().truncatedTo(ChronoUnit.MILLIS), person, person == null ? request.span() : null);
     }
@@ -197,15 +197,15 @@ public final class Eraser implements AutoCloseable {
      * time of the next attempt.
      */
     private Erasure attempt(Erasure erasure, boolean dryRun) throws IOException, InterruptedException {
-        file.reload();
-        ServicesFile services = file.current();
+        servicesView.reload();
+        ServicesFile services = servicesView.current();
         // Select only data from before the request. If the clock was set back, such data may be dated in the future.
-        Wanted wanted = erasure.cappedAt(requestTimes.requestTime(erasure))
-                .toRequest(key.read(), former.fields(services), dryRun)
+        Wanted criteria = erasure.cappedAt(requestTimes.requestTime(erasure))
+                .toCriteria(personKey.readOrCreate(), formerServices.personFields(services), dryRun)
                 .includingFuture(clock.instant());
-        ErasureAttempt attempt = new ErasureAttempt(client, files, data, notices, erasure, wanted);
+        ErasureAttempt attempt = new ErasureAttempt(client, fileEraser, dataPaths, notices, erasure, criteria);
         attempt.run(services);
-        if (erasure.isKeyLost(key.read())) {
+        if (erasure.isKeyLost(personKey.readOrCreate())) {
             attempt.retryReasons().add("the key to find this person is on another device; ask for the erasure again");
         }
         if (requestTimes.isInFuture(erasure)) {
@@ -214,42 +214,42 @@ public final class Eraser implements AutoCloseable {
                             "the clock was set back since somebody asked for it; AION tries again until that time has passed");
         }
         if (dryRun) {
-            return erasure.tried(
+            return erasure.withAttempt(
                     clock.instant(),
                     Set.of(),
                     attempt.counts(),
-                    attempt.retryReasons().reasons(),
-                    attempt.remains());
+                    attempt.retryReasons().messages(),
+                    attempt.unerasable());
         }
         // Adds a reason to retry while RabbitMQ's log stream still has messages from before the request.
-        copies.check(erasure.asked(), attempt.retryReasons());
-        Erasure tried = erasure.tried(
+        logStream.checkForOldMessages(erasure.asked(), attempt.retryReasons());
+        Erasure updated = erasure.withAttempt(
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),
-                attempt.notified(),
+                attempt.notifiedDevices(),
                 attempt.counts(),
-                attempt.retryReasons().reasons(),
-                attempt.remains());
-        erasures.put(tried);
-        log.info("erasure {}: {}", tried.id(), attempt.counts());
-        long age = Duration.between(erasure.asked(), clock.instant()).toMillis();
-        nextAttempt.put(erasure.id(), steady.now().plusMillis(Math.clamp(age / 4, minDelay(), MAX_RETRY.toMillis())));
-        return tried;
+                attempt.retryReasons().messages(),
+                attempt.unerasable());
+        erasures.put(updated);
+        log.info("erasure {}: {}", updated.id(), attempt.counts());
+        long ageMillis = Duration.between(erasure.asked(), clock.instant()).toMillis();
+        nextAttemptById.put(erasure.id(), steadyClock.now().plusMillis(Math.clamp(ageMillis / 4, minDelayMillis(), MAX_RETRY_DELAY.toMillis())));
+        return updated;
     }
 
     /** Runs the periodic work. Catches exceptions, because they would cancel the schedule. */
     private void tick() {
         try {
-            file.reload();
+            servicesView.reload();
             erasures.reload();
-            checkRestore();
-            if (!steady.now().isBefore(nextRetention)) {
-                nextRetention = steady.now().plus(interval);
-                retention.enforce(file.current());
+            reopenIfRestored();
+            if (!steadyClock.now().isBefore(nextRetentionCheck)) {
+                nextRetentionCheck = steadyClock.now().plus(retentionInterval);
+                retention.enforce(servicesView.current());
             }
-            for (Erasure erasure : erasures.open()) {
+            for (Erasure erasure : erasures.openErasures()) {
                 // Wait if the clock was set back by an unknown amount, because an attempt would erase newer data too.
                 if (requestTimes.isReliable(erasure)
-                        && !steady.now().isBefore(nextAttempt.getOrDefault(erasure.id(), Instant.MIN))) {
+                        && !steadyClock.now().isBefore(nextAttemptById.getOrDefault(erasure.id(), Instant.MIN))) {
                     attempt(erasure, false);
                 }
             }
@@ -266,7 +266,7 @@ public final class Eraser implements AutoCloseable {
 
     /** Opens a local erasure for the kanban that another device's notice lists. */
     private void onNotice(Delivery delivery) {
-        Optional<ErasureNotices.ErasureNotice> notice = ErasureNotices.read(delivery);
+        Optional<ErasureNotices.ErasureNotice> notice = ErasureNotices.parse(delivery);
         if (notice.isEmpty()) {
             delivery.deadLetter("this is not an erasure of another device");
             return;
@@ -284,11 +284,11 @@ public final class Eraser implements AutoCloseable {
             erasures.put(erasures.get(id)
                     .orElseGet(() -> Erasure.of(id, clock.instant().truncatedTo(ChronoUnit.MILLIS), null, null))
                     .reopened("another device has just told of it"));
-            nextAttempt.remove(id);
+            nextAttemptById.remove(id);
             delivery.acknowledge();
         } catch (IOException e) {
             log.debug("an erasure of another device is noted later", e);
-            executor.schedule(() -> onNotice(delivery), minDelay(), TimeUnit.MILLISECONDS);
+            executor.schedule(() -> onNotice(delivery), minDelayMillis(), TimeUnit.MILLISECONDS);
         }
     }
 

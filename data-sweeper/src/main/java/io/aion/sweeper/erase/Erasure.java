@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record Erasure(
         String id,
         Instant asked,
-        @Nullable Mark person,
+        @Nullable HashedId person,
         @Nullable Span span,
         Set<String> devices,
         ErasedCounts gone,
@@ -49,11 +49,11 @@ public record Erasure(
      * @param length length of the ID in characters
      * @param keyMark fingerprint of the key used for the hash
      */
-    public record Mark(String hash, int length, String keyMark) {
+    public record HashedId(String hash, int length, String keyMark) {
 
-        static Mark of(String id, String key) {
-            Person person = Person.of(key, id, List.of());
-            return new Mark(person.hash(), person.length(), Person.fingerprint(key));
+        static HashedId of(String personId, String key) {
+            Person person = Person.of(key, personId, List.of());
+            return new HashedId(person.hash(), person.length(), Person.fingerprint(key));
         }
 
         private boolean usesKey(String key) {
@@ -67,17 +67,17 @@ public record Erasure(
      *
      * @param deviceKey the device's secret key. It is itself sent only for erasures that earlier releases created
      */
-    static String key(String erasure, String deviceKey) {
-        return Person.derivedKey(deviceKey, erasure);
+    static String hashKey(String erasureId, String deviceKey) {
+        return Person.derivedKey(deviceKey, erasureId);
     }
 
     /** Returns the key for a stored hash. Earlier releases hashed with the device's key directly. */
-    private static String key(Mark mark, String erasure, String deviceKey) {
-        return mark.usesKey(deviceKey) ? deviceKey : key(erasure, deviceKey);
+    private static String hashKey(HashedId hashedId, String erasureId, String deviceKey) {
+        return hashedId.usesKey(deviceKey) ? deviceKey : hashKey(erasureId, deviceKey);
     }
 
-    static Erasure of(String id, Instant asked, @Nullable Mark person, @Nullable Span span) {
-        return new Erasure(id, asked, person, span, Set.of(), ErasedCounts.NOTHING, List.of(), null, null, List.of());
+    static Erasure of(String id, Instant asked, @Nullable HashedId person, @Nullable Span span) {
+        return new Erasure(id, asked, person, span, Set.of(), ErasedCounts.ZERO, List.of(), null, null, List.of());
     }
 
     /**
@@ -86,39 +86,39 @@ public record Erasure(
      * @param deviceKey the device's key
      * @param fields the metadata fields that currently identify a person
      */
-    Wanted toRequest(String deviceKey, List<String> fields, boolean dryRun) {
+    Wanted toCriteria(String deviceKey, List<String> fields, boolean dryRun) {
         Person subject =
-                person == null ? null : new Person(key(person, id, deviceKey), person.hash(), person.length(), fields);
+                person == null ? null : new Person(hashKey(person, id, deviceKey), person.hash(), person.length(), fields);
         return new Wanted(subject, span, asked, List.of(), dryRun);
     }
 
     /** Returns a copy that covers no data later than the given time. */
-    Erasure cappedAt(Instant date) {
-        Span cut = span == null ? null : new Span(span.service(), earlier(span.from(), date), earlier(span.to(), date));
-        return new Erasure(id, earlier(asked, date), person, cut, devices, gone, waits, tried, done, remains);
+    Erasure cappedAt(Instant limit) {
+        Span cappedSpan = span == null ? null : new Span(span.service(), earlier(span.from(), limit), earlier(span.to(), limit));
+        return new Erasure(id, earlier(asked, limit), person, cappedSpan, devices, gone, waits, tried, done, remains);
     }
 
-    private static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
+    private static Instant earlier(Instant first, Instant second) {
+        return first.isBefore(second) ? first : second;
     }
 
     /** Returns whether the person can no longer be found, because the ID was hashed with a different key. */
     boolean isKeyLost(String deviceKey) {
-        return person != null && !person.usesKey(key(person, id, deviceKey));
+        return person != null && !person.usesKey(hashKey(person, id, deviceKey));
     }
 
     /** Returns a copy that includes the result of another attempt. */
-    Erasure tried(Instant now, Set<String> notified, ErasedCounts more, List<String> reasons, List<String> unerasable) {
+    Erasure withAttempt(Instant now, Set<String> notifiedDevices, ErasedCounts erased, List<String> retryReasons, List<String> unerasable) {
         return new Erasure(
                 id,
                 asked,
                 person,
                 span,
-                notified,
-                gone.plus(more),
-                reasons,
+                notifiedDevices,
+                gone.plus(erased),
+                retryReasons,
                 now,
-                reasons.isEmpty() ? now : null,
+                retryReasons.isEmpty() ? now : null,
                 Stream.concat(remains.stream(), unerasable.stream()).distinct().toList());
     }
 
@@ -128,7 +128,7 @@ public record Erasure(
     }
 
     /** Describes the data to erase, for display. */
-    public String what() {
+    public String description() {
         if (person == null && span == null) {
             return "kanban that another device has erased";
         }

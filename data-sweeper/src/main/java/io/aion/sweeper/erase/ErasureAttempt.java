@@ -11,7 +11,7 @@ import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.erase.Span;
 import io.aion.spring.erase.Wanted;
 import io.aion.sweeper.sweep.FileEraser;
-import io.aion.sweeper.sweep.RemainingReasons;
+import io.aion.sweeper.sweep.RetryReasons;
 import io.aion.sweeper.waiting.PathHash;
 import io.aion.sweeper.watch.DataPaths;
 import java.io.IOException;
@@ -35,76 +35,76 @@ final class ErasureAttempt {
     private static final String OLD_FILES_NOTE = "files that only kanban from before ";
 
     private final ErasureClient client;
-    private final DataPaths data;
+    private final DataPaths dataPaths;
     private final ErasureNotices notices;
-    private final Set<String> notified;
-    private final String erasure;
-    private final Wanted wanted;
-    private final FileEraser.ErasureRun files;
-    private final RemainingReasons retryReasons;
+    private final Set<String> notifiedDevices;
+    private final String erasureId;
+    private final Wanted criteria;
+    private final FileEraser.ErasureRun fileRun;
+    private final RetryReasons retryReasons;
     private final RemoteErasure remote;
     private final HandlerJournals journals;
     /** Hashes of the kanban IDs that a dry run has counted. The same kanban may appear in two responses. */
-    private final Set<Long> counted = new HashSet<>();
+    private final Set<Long> countedIds = new HashSet<>();
 
-    private final List<String> remains = new ArrayList<>();
+    private final List<String> unerasable = new ArrayList<>();
     /**
      * Whether the user has yet to be told how far back the log reaches. Files are found through the kanban that list
      * them, so older files may remain.
      */
-    private final boolean needsNote;
+    private final boolean needsOldFilesNote;
 
-    private ServicesFile file = ServicesFile.empty();
+    private ServicesFile services = ServicesFile.empty();
     /** The number of kanban erased from the log, or counted in a dry run. */
-    private long kanban;
+    private long kanbanCount;
 
     ErasureAttempt(
             ErasureClient client,
-            FileEraser files,
-            DataPaths data,
+            FileEraser fileEraser,
+            DataPaths dataPaths,
             ErasureNotices notices,
-            Erasure erasure,
-            Wanted wanted) {
+            Erasure erasureId,
+            Wanted criteria) {
         this.notices = notices;
-        this.notified = new TreeSet<>(erasure.devices());
+        this.notifiedDevices = new TreeSet<>(erasureId.devices());
         this.client = client;
-        this.data = data;
-        this.erasure = erasure.id();
-        this.needsNote = erasure.remains().stream().noneMatch(one -> one.startsWith(OLD_FILES_NOTE));
-        this.wanted = wanted;
-        this.files = files.startRun(wanted.dryRun());
-        this.retryReasons = this.files.retryReasons();
-        this.journals = new HandlerJournals(files.data());
-        this.remote = new RemoteErasure(client, data, this.files);
+        this.dataPaths = dataPaths;
+        this.erasureId = erasureId.id();
+        this.needsOldFilesNote = erasureId.remains().stream().noneMatch(note -> note.startsWith(OLD_FILES_NOTE));
+        this.criteria = criteria;
+        this.fileRun = fileEraser.startRun(criteria.dryRun());
+        this.retryReasons = this.fileRun.retryReasons();
+        this.journals = new HandlerJournals(fileEraser.dataFolder());
+        this.remote = new RemoteErasure(client, dataPaths, this.fileRun);
     }
 
     /**
      * Runs the attempt.
      *
-     * @param file defines which folders contain personal data
+     * @param services defines which folders contain personal data
      */
-    void run(ServicesFile file) {
-        data.refresh();
-        this.file = file;
+    void run(ServicesFile services) {
+        dataPaths.refresh();
+        this.services = services;
         // Erase in the other services first, because dead and unrouted ("parked") kanban protect their files from
         // deletion.
-        remote.erase(wanted);
-        journals.erase(wanted, files::remains);
+        remote.erase(criteria);
+        journals.erase(criteria, fileRun::unerasable);
         retryReasons.attempt(this::eraseFromLog);
-        if (!wanted.dryRun()) {
-            retryReasons.attempt(this::awaitDevices);
+        if (!criteria.dryRun()) {
+            retryReasons.attempt(this::checkNoticeDelivery);
         }
-        Span span = wanted.span();
+        Span span = criteria.span();
         if (span != null) {
-            List<String> folders = file.microservice(span.service())
+            List<String> folders = services.microservice(span.service())
                     .flatMap(Microservice::personalData)
                     .map(PersonalData::folders)
                     .orElse(PersonalData.ALL_FOLDERS);
-            files.eraseFolders(
+            fileRun.eraseFolders(
                     span.service(),
                     folders,
                     // Use the modification time, because the creation time of a restored file is that of the restore.
-                    entry -> within(span, entry.modified()));
+                    entry -> isWithin(span, entry.modifiedAt()));
         }
     }
 
@@ -112,62 +112,62 @@ final class ErasureAttempt {
      * Keeps the erasure open until the other devices have received their notices. Does not wait for a device that was
      * removed from services.yml, because it may never return.
      */
-    private void awaitDevices() throws IOException {
-        Set<String> known = file.devices().keySet();
-        notified.stream()
-                .filter(device -> !known.contains(device))
-                .forEach(device -> remains.add("device " + device
+    private void checkNoticeDelivery() throws IOException {
+        Set<String> listedDevices = services.devices().keySet();
+        notifiedDevices.stream()
+                .filter(device -> !listedDevices.contains(device))
+                .forEach(device -> unerasable.add("device " + device
                         + " may still have some of it: it is no longer in services.yml; erase it there yourself"));
-        notices.undelivered(notified.stream().filter(known::contains).toList())
+        notices.devicesWithPendingNotices(notifiedDevices.stream().filter(listedDevices::contains).toList())
                 .forEach(device -> retryReasons.add(
                         "device " + device + " may not know of it yet: messages wait for it, or no way leads there"));
     }
 
-    private static boolean within(Span span, long date) {
-        return date >= span.from().toEpochMilli() && date < span.to().toEpochMilli();
+    private static boolean isWithin(Span span, long epochMillis) {
+        return epochMillis >= span.from().toEpochMilli() && epochMillis < span.to().toEpochMilli();
     }
 
     /** Returns the devices that this attempt or an earlier one has notified. */
-    Set<String> notified() {
-        return notified;
+    Set<String> notifiedDevices() {
+        return notifiedDevices;
     }
 
     /** Returns how much was erased, or would be in a dry run. */
     ErasedCounts counts() {
-        return remote.counts(kanban);
+        return remote.counts(kanbanCount);
     }
 
     /** Describes data that may remain and that AION cannot erase. */
-    List<String> remains() {
-        return Stream.concat(remains.stream(), files.remains().stream()).toList();
+    List<String> unerasable() {
+        return Stream.concat(unerasable.stream(), fileRun.unerasable().stream()).toList();
     }
 
     /** Returns the reasons why another attempt is needed. */
-    RemainingReasons retryReasons() {
+    RetryReasons retryReasons() {
         return retryReasons;
     }
 
     private void eraseFromLog() throws IOException {
-        String next = "";
+        String cursor = "";
         do {
-            LogCalls.Answer answer = client.post(
+            LogCalls.Answer page = client.post(
                     PersonalDataService.KANBAN_REPLICATOR,
                     LogCalls.FIND_PATH,
-                    new LogCalls.Question(erasure, wanted, next),
+                    new LogCalls.Question(erasureId, criteria, cursor),
                     LogCalls.Answer.class);
-            Instant logStart = answer.begin();
-            if (needsNote && logStart != null) {
-                remains.add(OLD_FILES_NOTE + logStart.truncatedTo(ChronoUnit.SECONDS)
+            Instant logStart = page.begin();
+            if (needsOldFilesNote && logStart != null) {
+                unerasable.add(OLD_FILES_NOTE + logStart.truncatedTo(ChronoUnit.SECONDS)
                         + " name: the log begins there; for older files use 'aionctl erase service'");
             }
-            for (List<Item> batch : Wanted.batches(answer.kanban())) {
+            for (List<Item> batch : Wanted.batches(page.kanban())) {
                 eraseBatch(batch);
             }
-            if (answer.more()) {
+            if (page.more()) {
                 retryReasons.add("the log has more of it than AION takes at once");
             }
-            next = answer.next();
-        } while (!next.isEmpty());
+            cursor = page.next();
+        } while (!cursor.isEmpty());
     }
 
     /**
@@ -175,22 +175,22 @@ final class ErasureAttempt {
      * reports the kanban to the other devices and removes it from the log. The remaining kanban are only marked, for
      * the next attempt.
      */
-    private void eraseBatch(List<Item> found) throws IOException {
-        remote.eraseParked(wanted.forKanban(found.stream().map(Item::id).toList()));
-        List<Item> removable = found.stream().filter(this::deleteFiles).toList();
-        if (wanted.dryRun()) {
-            kanban += found.stream()
-                    .filter(one -> counted.add(PathHash.of(one.id())))
+    private void eraseBatch(List<Item> batch) throws IOException {
+        remote.eraseParked(criteria.forKanban(batch.stream().map(Item::id).toList()));
+        List<Item> removable = batch.stream().filter(this::deleteFiles).toList();
+        if (criteria.dryRun()) {
+            kanbanCount += batch.stream()
+                    .filter(item -> countedIds.add(PathHash.of(item.id())))
                     .count();
             return;
         }
         for (Map.Entry<String, List<Ref>> group :
-                ErasureNotices.byDevice(file, removable).entrySet()) {
-            notices.send(group.getKey(), new ErasureNotices.ErasureNotice(erasure, group.getValue()));
+                ErasureNotices.groupByDevice(services, removable).entrySet()) {
+            notices.send(group.getKey(), new ErasureNotices.ErasureNotice(erasureId, group.getValue()));
         }
-        removable.forEach(one -> notified.addAll(ErasureNotices.targetDevices(file, one)));
-        kanban += markInLog(removable, true);
-        markInLog(found.stream().filter(one -> !removable.contains(one)).toList(), false);
+        removable.forEach(item -> notifiedDevices.addAll(ErasureNotices.targetDevices(services, item)));
+        kanbanCount += markInLog(removable, true);
+        markInLog(batch.stream().filter(item -> !removable.contains(item)).toList(), false);
     }
 
     /**
@@ -204,7 +204,7 @@ final class ErasureAttempt {
                                 PersonalDataService.KANBAN_REPLICATOR,
                                 LogCalls.MARK_PATH,
                                 new LogCalls.Chosen(
-                                        erasure, batch.stream().map(Item::ref).toList(), remove),
+                                        erasureId, batch.stream().map(Item::ref).toList(), remove),
                                 Erased.class)
                         .gone();
     }
@@ -215,16 +215,16 @@ final class ErasureAttempt {
      * the removal.
      */
     private boolean deleteFiles(Item item) {
-        Stream<String> named = item.fileList().isEmpty()
+        Stream<String> listedPaths = item.fileList().isEmpty()
                 ? Stream.of()
-                : data.files(Kanban.empty().withFiles(item.dataPath(), item.fileList()), "").stream()
+                : dataPaths.pathsOf(Kanban.empty().withFiles(item.dataPath(), item.fileList()), "").stream()
                         .filter(DataPaths::isBelowInstance);
         // Count instead of short-circuiting, so that every file is tried.
-        long blocked = Stream.concat(named, item.payloads().stream())
-                .filter(path -> !files.erasePath(path))
+        long blockedCount = Stream.concat(listedPaths, item.payloads().stream())
+                .filter(path -> !fileRun.erasePath(path))
                 .count();
         // Report files outside the data folder, where AION deletes nothing.
-        files.remains(data.outsideNote(item.dataPath(), item.fileList()));
-        return blocked == 0;
+        fileRun.unerasable(dataPaths.noteIfOutsideData(item.dataPath(), item.fileList()));
+        return blockedCount == 0;
     }
 }

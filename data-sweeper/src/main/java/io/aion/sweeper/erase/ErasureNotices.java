@@ -46,10 +46,10 @@ public final class ErasureNotices implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ErasureNotices.class);
 
-    private static final long CONFIRM_SECONDS = 30;
-    private static final String ERASURE = "erasure";
-    private static final String KANBAN = "kanban";
-    private static final String FLOWS = "flows";
+    private static final long CONFIRM_TIMEOUT_SECONDS = 30;
+    private static final String ERASURE_KEY = "erasure";
+    private static final String KANBAN_KEY = "kanban";
+    private static final String FLOWS_KEY = "flows";
 
     private final BrokerAddress address;
     private final Clock clock;
@@ -70,11 +70,11 @@ public final class ErasureNotices implements AutoCloseable {
     record ErasureNotice(String erasure, List<Ref> kanban) {}
 
     /** Returns the devices that a kanban was routed to, according to the current services.yml. */
-    static Collection<String> targetDevices(ServicesFile file, Item kanban) {
+    static Collection<String> targetDevices(ServicesFile services, Item kanban) {
         if (!kanban.toDevice().isEmpty()) {
             return List.of(kanban.toDevice());
         }
-        return file.microservice(kanban.service()).stream()
+        return services.microservice(kanban.service()).stream()
                 .map(Microservice::nextService)
                 .flatMap(next -> Optional.ofNullable(next.get(kanban.key()))
                         .or(() -> Optional.ofNullable(next.get(Kanban.DEFAULT_KEY)))
@@ -88,34 +88,34 @@ public final class ErasureNotices implements AutoCloseable {
 
     /**
      * Queues a notice for a device, and returns once it is on disk. Does nothing if the device no longer has a queue.
-     * {@link #undelivered} reports such devices.
+     * {@link #devicesWithPendingNotices} reports such devices.
      *
      * @throws IOException if the notice cannot be sent now
      */
     void send(String device, ErasureNotice notice) throws IOException {
-        KanbanSender open = sender;
-        if (open == null) {
-            open = KanbanSender.open(address, SenderSettings.DEFAULT, clock);
-            sender = open;
+        KanbanSender currentSender = sender;
+        if (currentSender == null) {
+            currentSender = KanbanSender.open(address, SenderSettings.DEFAULT, clock);
+            sender = currentSender;
         }
         Kanban kanban = Kanban.of(Map.of(
-                ERASURE,
+                ERASURE_KEY,
                 notice.erasure(),
-                KANBAN,
+                KANBAN_KEY,
                 notice.kanban().stream().map(Ref::id).toList(),
-                FLOWS,
+                FLOWS_KEY,
                 notice.kanban().stream().map(Ref::flow).toList()));
         try {
-            open.send(
+            currentSender.send(
                             PublishTarget.forQueue(Names.deviceQueue(device)),
                             kanban,
                             Trail.first(KanbanId.newFlowId(clock), Names.ERASURES_QUEUE, 1, 0))
-                    .get(CONFIRM_SECONDS, TimeUnit.SECONDS);
+                    .get(CONFIRM_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             if (!(e.getCause() instanceof KanbanRefused)) {
                 // Discard the sender, because its unconfirmed message would block all later ones.
                 sender = null;
-                open.close();
+                currentSender.close();
                 throw new IOException("device " + device + " can't be told now", e);
             }
         } catch (InterruptedException e) {
@@ -129,7 +129,7 @@ public final class ErasureNotices implements AutoCloseable {
      *
      * @throws IOException if RabbitMQ does not respond
      */
-    List<String> undelivered(Collection<String> devices) throws IOException {
+    List<String> devicesWithPendingNotices(Collection<String> devices) throws IOException {
         List<String> pending = new ArrayList<>();
         if (!devices.isEmpty()) {
             try (Connection connection = address.factory().newConnection("data-sweeper devices")) {
@@ -180,11 +180,11 @@ public final class ErasureNotices implements AutoCloseable {
     }
 
     /** Parses a notice. Returns empty if the message is not a valid notice. */
-    static Optional<ErasureNotice> read(Delivery delivery) {
+    static Optional<ErasureNotice> parse(Delivery delivery) {
         Map<String, @Nullable Object> metadata = delivery.kanban().metadata();
-        if (!(metadata.get(ERASURE) instanceof String erasure)
-                || !(metadata.get(KANBAN) instanceof List<?> ids)
-                || !(metadata.get(FLOWS) instanceof List<?> flows)
+        if (!(metadata.get(ERASURE_KEY) instanceof String erasure)
+                || !(metadata.get(KANBAN_KEY) instanceof List<?> ids)
+                || !(metadata.get(FLOWS_KEY) instanceof List<?> flows)
                 || ids.size() != flows.size()
                 || erasure.isEmpty()
                 || erasure.length() > 100) {
@@ -201,11 +201,11 @@ public final class ErasureNotices implements AutoCloseable {
      * Groups kanban by the devices that may have received them. A kanban without an explicit target device is listed
      * under every device, because the routes may have changed since it was sent.
      */
-    static Map<String, List<Ref>> byDevice(ServicesFile file, List<Item> kanban) {
-        Set<String> all = InstanceRoutes.of(file).otherDevices();
+    static Map<String, List<Ref>> groupByDevice(ServicesFile services, List<Item> kanban) {
+        Set<String> allDevices = InstanceRoutes.of(services).otherDevices();
         return kanban.stream()
-                .flatMap(one -> (one.toDevice().isEmpty() ? all : Set.of(one.toDevice()))
-                        .stream().map(device -> Map.entry(device, one.ref())))
+                .flatMap(item -> (item.toDevice().isEmpty() ? allDevices : Set.of(item.toDevice()))
+                        .stream().map(device -> Map.entry(device, item.ref())))
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }

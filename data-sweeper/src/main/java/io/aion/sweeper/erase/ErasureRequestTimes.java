@@ -16,19 +16,19 @@ final class ErasureRequestTimes {
     /** Smaller differences do not count as a change of the clock. */
     private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
-    private final SteadyClock steady;
+    private final SteadyClock steadyClock;
     private final Clock clock;
     /** Request times on the monotonic clock, by erasure ID. Covers only the requests made to this process. */
     private final Map<String, Instant> monotonicTimes = new HashMap<>();
 
-    ErasureRequestTimes(SteadyClock steady, Clock clock) {
-        this.steady = steady;
+    ErasureRequestTimes(SteadyClock steadyClock, Clock clock) {
+        this.steadyClock = steadyClock;
         this.clock = clock;
     }
 
     /** Records that the erasure is being requested now. */
-    void record(String erasure) {
-        monotonicTimes.put(erasure, steady.now());
+    void record(String erasureId) {
+        monotonicTimes.put(erasureId, steadyClock.now());
     }
 
     /**
@@ -36,9 +36,9 @@ final class ErasureRequestTimes {
      * ahead at the request, the stored time would also cover the data of the following day.
      */
     Instant requestTime(Erasure erasure) {
-        Instant moment = monotonicTimes.get(erasure.id());
-        Instant date = moment == null ? erasure.asked() : steady.toWallTimeConverter().apply(moment);
-        return date.isBefore(erasure.asked().minus(TOLERANCE)) ? date : erasure.asked();
+        Instant monotonicTime = monotonicTimes.get(erasure.id());
+        Instant correctedTime = monotonicTime == null ? erasure.asked() : steadyClock.toWallTimeConverter().apply(monotonicTime);
+        return correctedTime.isBefore(erasure.asked().minus(TOLERANCE)) ? correctedTime : erasure.asked();
     }
 
     /**

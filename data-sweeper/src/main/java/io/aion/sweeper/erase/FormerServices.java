@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Remembers the {@code personalData} settings of removed or renamed microservices, because their data is still on disk
- * and in the log. Only one thread may write, but any thread may call {@link #fields}.
+ * and in the log. Only one thread may write, but any thread may call {@link #personFields}.
  */
 final class FormerServices {
 
@@ -55,11 +55,11 @@ final class FormerServices {
             @Nullable Instant gone) {
 
         static StoredSettings of(String service, PersonalData data) {
-            long keep = data.keep().map(Duration::toSeconds).orElse(0L);
-            return new StoredSettings(service, keep, data.folders(), data.metadata(), null);
+            long keepSeconds = data.keep().map(Duration::toSeconds).orElse(0L);
+            return new StoredSettings(service, keepSeconds, data.folders(), data.metadata(), null);
         }
 
-        PersonalData data() {
+        PersonalData toPersonalData() {
             Optional<Duration> keep =
                     keepSeconds == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(keepSeconds));
             return new PersonalData(keep, folders, metadata);
@@ -73,24 +73,24 @@ final class FormerServices {
      */
     Map<String, PersonalData> update(ServicesFile services, Instant now) {
         List<StoredSettings> stored = read();
-        List<StoredSettings> former = former(stored, services)
+        List<StoredSettings> removed = removedServices(stored, services)
                 // Record the removal time, unless the device's clock is not set yet. A later call records it then.
-                .map(one -> one.gone() != null || now.isBefore(TrustedClock.EARLIEST_PLAUSIBLE)
-                        ? one
-                        : new StoredSettings(one.service(), one.keepSeconds(), one.folders(), one.metadata(), now))
+                .map(settings -> settings.gone() != null || now.isBefore(TrustedClock.EARLIEST_PLAUSIBLE)
+                        ? settings
+                        : new StoredSettings(settings.service(), settings.keepSeconds(), settings.folders(), settings.metadata(), now))
                 .sorted(Comparator.comparing(StoredSettings::gone, Comparator.nullsFirst(Comparator.reverseOrder())))
                 .limit(MAX_ENTRIES)
                 .toList();
-        List<StoredSettings> present = services.microservices().values().stream()
+        List<StoredSettings> current = services.microservices().values().stream()
                 .flatMap(
                         service -> service.personalData().stream().map(data -> StoredSettings.of(service.name(), data)))
                 .toList();
-        List<StoredSettings> next =
-                Stream.concat(present.stream(), former.stream()).toList();
-        write(stored, next);
-        return next.stream()
+        List<StoredSettings> updated =
+                Stream.concat(current.stream(), removed.stream()).toList();
+        writeIfChanged(stored, updated);
+        return updated.stream()
                 .collect(Collectors.toMap(
-                        StoredSettings::service, StoredSettings::data, (one, other) -> one, TreeMap::new));
+                        StoredSettings::service, StoredSettings::toPersonalData, (first, second) -> first, TreeMap::new));
     }
 
     /**
@@ -99,21 +99,21 @@ final class FormerServices {
      */
     void forgetIfExpired(String service, Instant now) {
         List<StoredSettings> stored = read();
-        write(
+        writeIfChanged(
                 stored,
                 stored.stream()
-                        .filter(one -> !one.service().equals(service)
-                                || one.gone() == null
-                                || one.gone().plusSeconds(one.keepSeconds()).isAfter(now))
+                        .filter(settings -> !settings.service().equals(service)
+                                || settings.gone() == null
+                                || settings.gone().plusSeconds(settings.keepSeconds()).isAfter(now))
                         .toList());
     }
 
     /** Returns the metadata fields that identify a person, for current and removed microservices. */
-    List<String> fields(ServicesFile services) {
-        Stream<String> present = services.microservices().values().stream()
+    List<String> personFields(ServicesFile services) {
+        Stream<String> currentFields = services.microservices().values().stream()
                 .map(Microservice::personalData)
-                .flatMap(found -> found.stream().flatMap(one -> one.metadata().stream()));
-        return Stream.concat(present, former(read(), services).flatMap(one -> one.metadata().stream()))
+                .flatMap(personalData -> personalData.stream().flatMap(data -> data.metadata().stream()));
+        return Stream.concat(currentFields, removedServices(read(), services).flatMap(settings -> settings.metadata().stream()))
                 .distinct()
                 .toList();
     }
@@ -122,9 +122,9 @@ final class FormerServices {
      * Selects the removed microservices. A microservice that is still listed without {@code personalData} does not
      * count, because the user dropped that setting deliberately.
      */
-    private static Stream<StoredSettings> former(List<StoredSettings> stored, ServicesFile services) {
+    private static Stream<StoredSettings> removedServices(List<StoredSettings> stored, ServicesFile services) {
         return stored.stream()
-                .filter(one -> services.microservice(one.service()).isEmpty());
+                .filter(settings -> services.microservice(settings.service()).isEmpty());
     }
 
     /** Reads the file on every call, because its disk may be mounted after AION starts. */
@@ -140,12 +140,12 @@ final class FormerServices {
         }
     }
 
-    private void write(List<StoredSettings> stored, List<StoredSettings> next) {
-        if (next.equals(stored)) {
+    private void writeIfChanged(List<StoredSettings> stored, List<StoredSettings> updated) {
+        if (updated.equals(stored)) {
             return;
         }
         try {
-            file.write(JsonMapper.shared().writeValueAsString(next));
+            file.write(JsonMapper.shared().writeValueAsString(updated));
         } catch (IOException e) {
             log.debug("microservices with personal data are noted later", e);
         }

@@ -37,9 +37,9 @@ import tools.jackson.core.json.JsonFactory;
  * overwrites such outputs in place, because the client may be appending, and would fail if the size of the file
  * changed.
  *
- * @param data AION's folder {@code Data}
+ * @param dataFolder AION's folder {@code Data}
  */
-record HandlerJournals(Path data) {
+record HandlerJournals(Path dataFolder) {
 
     private static final JsonFactory JSON =
             JsonFactory.builder().disable(StreamReadFeature.AUTO_CLOSE_SOURCE).build();
@@ -47,52 +47,52 @@ record HandlerJournals(Path data) {
     /**
      * Erases all sent outputs from the journals that may hold matching data.
      *
-     * @param remains receives a message for each journal in which matching data may remain
+     * @param onUnerasable receives a message for each journal in which matching data may remain
      */
-    void erase(Wanted wanted, Consumer<String> remains) {
-        String[] names = data.toFile().list();
+    void erase(Wanted criteria, Consumer<String> onUnerasable) {
+        String[] names = dataFolder.toFile().list();
         for (String name : names == null ? new String[0] : names) {
-            Path folder = data.resolve(name).resolve(".state");
-            String label = RuleScope.DATA + "/" + name;
-            boolean affected =
-                    !(wanted.span() instanceof Span span) || new RuleScope.Service(span.service()).covers(label);
-            if (affected && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+            Path folder = dataFolder.resolve(name).resolve(".state");
+            String instancePath = RuleScope.DATA + "/" + name;
+            boolean isAffected =
+                    !(criteria.span() instanceof Span span) || new RuleScope.Service(span.service()).covers(instancePath);
+            if (isAffected && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
                 try {
-                    if (erase(folder, wanted)) {
-                        remains.accept("what a handler keeps in " + label
+                    if (erase(folder, criteria)) {
+                        onUnerasable.accept("what a handler keeps in " + instancePath
                                 + "/.state: delete that folder, and restart the microservice");
                     }
                 } catch (IOException e) {
-                    remains.accept("the journal in " + label + "/.state can't be changed: " + e);
+                    onUnerasable.accept("the journal in " + instancePath + "/.state can't be changed: " + e);
                 }
             }
         }
     }
 
     /** Erases the sent outputs of one journal, and returns whether matching data may remain. */
-    private static boolean erase(Path folder, Wanted wanted) throws IOException {
-        if (!wanted.dryRun()) {
+    private static boolean erase(Path folder, Wanted criteria) throws IOException {
+        if (!criteria.dryRun()) {
             Files.deleteIfExists(folder.resolve("journal.damaged"));
         }
         // For a person, search for the ID. For a time range, all data counts as matching, whatever its time.
         Predicate<String> matcher =
-                wanted.person() instanceof Person person ? person.new Search()::isFoundIn : _ -> wanted.span() != null;
+                criteria.person() instanceof Person person ? person.new Search()::isFoundIn : _ -> criteria.span() != null;
         try (FileChannel file = FileChannel.open(folder.resolve("journal"), READ, WRITE, LinkOption.NOFOLLOW_LINKS)) {
-            Contents contents = new Contents(matcher);
+            JournalContents contents = new JournalContents(matcher);
             contents.read(file);
-            if (!wanted.dryRun() && !contents.sent.isEmpty()) {
+            if (!criteria.dryRun() && !contents.sent.isEmpty()) {
                 // Sync before overwriting. If a power cut lost the record that marks an output as sent, the client
                 // would send the overwritten output again.
                 file.force(true);
-                for (Body body : contents.sent) {
+                for (OutputBody body : contents.sent) {
                     ByteBuffer text = ByteBuffer.allocate(body.length());
                     file.read(text, body.position());
-                    file.write(ByteBuffer.wrap(blank(text.array())), body.position());
+                    file.write(ByteBuffer.wrap(redact(text.array())), body.position());
                 }
                 file.force(false);
             }
-            return contents.inState
-                    || contents.unsent.values().stream().flatMap(List::stream).anyMatch(Body::wanted);
+            return contents.hasMatchInState
+                    || contents.unsentById.values().stream().flatMap(List::stream).anyMatch(OutputBody::isMatch);
         } catch (NoSuchFileException e) {
             return false;
         }
@@ -103,45 +103,45 @@ record HandlerJournals(Path data) {
      * write may be interrupted, and a client drops all records after a corrupt one. The filler is {@code f}, which is
      * valid both after a backslash and as a hexadecimal digit. Each character keeps its length in UTF-8.
      */
-    static byte[] blank(byte[] text) {
-        byte[] blank = text.clone();
-        int before = 0;
+    static byte[] redact(byte[] text) {
+        byte[] result = text.clone();
+        int previous = 0;
         for (int i = 0; i < text.length; i++) {
-            int old = text[i] & 0xFF;
+            int original = text[i] & 0xFF;
             // ASCII becomes 'f', except for a backslash that starts an escape. UTF-8 lead bytes stay. Continuation
             // bytes become 0x80, or 0xA0 where 0x80 would be invalid.
-            if (old < 0x80 && (old != '\\' || before == '\\')) {
-                blank[i] = 'f';
-            } else if (old >= 0x80 && old < 0xC0) {
-                blank[i] = (byte) (before == 0xE0 || before == 0xF0 ? 0xA0 : 0x80);
+            if (original < 0x80 && (original != '\\' || previous == '\\')) {
+                result[i] = 'f';
+            } else if (original >= 0x80 && original < 0xC0) {
+                result[i] = (byte) (previous == 0xE0 || previous == 0xF0 ? 0xA0 : 0x80);
             }
-            before = blank[i] & 0xFF;
+            previous = result[i] & 0xFF;
         }
-        return blank;
+        return result;
     }
 
     /**
      * The location of an output's JSON string in the journal, without the quotes.
      *
-     * @param wanted whether the output matches the erasure
+     * @param isMatch whether the output matches the erasure
      */
-    private record Body(long position, int length, boolean wanted) {}
+    private record OutputBody(long position, int length, boolean isMatch) {}
 
     /** The parsed content of one journal. */
-    private static final class Contents {
+    private static final class JournalContents {
 
         private final Predicate<String> matcher;
-        private final Map<String, List<Body>> unsent = new HashMap<>();
-        private final List<Body> sent = new ArrayList<>();
+        private final Map<String, List<OutputBody>> unsentById = new HashMap<>();
+        private final List<OutputBody> sent = new ArrayList<>();
         /** Whether the handler's state or timers contain matching data, which this class can't erase. */
-        private boolean inState;
+        private boolean hasMatchInState;
 
-        Contents(Predicate<String> matcher) {
+        JournalContents(Predicate<String> matcher) {
             this.matcher = matcher;
         }
 
         void read(FileChannel file) {
-            List<Body> bodies = new ArrayList<>();
+            List<OutputBody> bodies = new ArrayList<>();
             try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), Channels.newInputStream(file))) {
                 for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
                     if (in.streamReadContext().inRoot()) {
@@ -160,23 +160,23 @@ record HandlerJournals(Path data) {
          * Handles one string of a journal record. A record with outputs has an ID in {@code /unsent/id}. The outputs
          * count as sent once a later record names that ID in {@code /sent}, or reuses the ID.
          *
-         * @param ofRecord collects the bodies of the current record
+         * @param recordBodies collects the bodies of the current record
          */
-        private void onString(JsonParser in, List<Body> ofRecord) {
+        private void onString(JsonParser in, List<OutputBody> recordBodies) {
             // The offset of the string's content, after the opening quote.
             long begin = in.currentTokenLocation().getByteOffset() + 1;
             String text = in.getString();
             String path = in.streamReadContext().pathAsPointer().toString();
             if (path.startsWith("/state/") || path.startsWith("/timers/")) {
-                inState = inState || matcher.test(in.currentName()) || matcher.test(text);
+                hasMatchInState = hasMatchInState || matcher.test(in.currentName()) || matcher.test(text);
             } else if (path.equals("/unsent/id")) {
-                sent.addAll(requireNonNullElse(unsent.put(text, ofRecord), List.of()));
+                sent.addAll(requireNonNullElse(unsentById.put(text, recordBodies), List.of()));
             } else if (path.equals("/sent")) {
-                sent.addAll(requireNonNullElse(unsent.remove(text), List.of()));
+                sent.addAll(requireNonNullElse(unsentById.remove(text), List.of()));
             } else if (path.endsWith("/body") && text.contains("\"")) {
                 // A body is JSON text, so a quote in it shows that it has not been overwritten yet.
-                ofRecord.add(
-                        new Body(begin, (int) (in.currentLocation().getByteOffset() - 1 - begin), matcher.test(text)));
+                recordBodies.add(
+                        new OutputBody(begin, (int) (in.currentLocation().getByteOffset() - 1 - begin), matcher.test(text)));
             }
         }
     }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes filler messages (padding) to RabbitMQ's log stream once a day, so that erased personal data does not stay
  * there. RabbitMQ drops expired messages only when it starts a new segment, which takes months on a quiet device. See
- * {@link LogCopies}.
+ * {@link LogStreamCleaner}.
  */
 final class LogPadding {
 
@@ -24,17 +24,17 @@ final class LogPadding {
 
     private final AtomicFile marker;
     private final ErasureClient client;
-    private final LogCopies copies;
+    private final LogStreamCleaner logStream;
 
     /**
      * Creates an instance.
      *
      * @param marker the file whose modification time records the last padding
      */
-    LogPadding(AtomicFile marker, ErasureClient client, LogCopies copies) {
+    LogPadding(AtomicFile marker, ErasureClient client, LogStreamCleaner logStream) {
         this.marker = marker;
         this.client = client;
-        this.copies = copies;
+        this.logStream = logStream;
     }
 
     /**
@@ -44,21 +44,21 @@ final class LogPadding {
      * <p>Does nothing while the kanban-replicator is unavailable. That service copies the stream to the database, and
      * RabbitMQ must not drop kanban that are not copied yet.
      */
-    void padIfDue(Erasures erasures, RetentionEnforcer retention, Instant now) throws InterruptedException {
-        boolean due = marker.lastModified()
-                .filter(date -> Duration.between(date, now).abs().compareTo(INTERVAL) < 0)
+    void padIfDue(ErasureStore erasures, RetentionEnforcer retention, Instant now) throws InterruptedException {
+        boolean isDue = marker.lastModified()
+                .filter(lastPadding -> Duration.between(lastPadding, now).abs().compareTo(INTERVAL) < 0)
                 .isEmpty();
-        List<String> open = erasures.open().stream().map(Erasure::id).toList();
-        if (!due || (erasures.all().isEmpty() && retention.all().isEmpty())) {
+        List<String> openIds = erasures.openErasures().stream().map(Erasure::id).toList();
+        if (!isDue || (erasures.all().isEmpty() && retention.statuses().isEmpty())) {
             return;
         }
         try {
             // The replicator records which kanban each erasure has removed. Let it delete these records for all
             // erasures that are no longer open. The call also tests that the replicator is available: if it throws,
             // nothing is padded.
-            client.post(PersonalDataService.KANBAN_REPLICATOR, LogCalls.DELETE_MARKS_PATH, open, Erased.class);
-            if (!open.isEmpty() || !retention.all().isEmpty()) {
-                copies.pad();
+            client.post(PersonalDataService.KANBAN_REPLICATOR, LogCalls.DELETE_MARKS_PATH, openIds, Erased.class);
+            if (!openIds.isEmpty() || !retention.statuses().isEmpty()) {
+                logStream.pad();
             }
             // Set the marker's modification time.
             marker.lastModified(now);

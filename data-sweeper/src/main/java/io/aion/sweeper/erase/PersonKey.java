@@ -13,23 +13,23 @@ import java.util.HexFormat;
  * except for erasures that earlier releases created. {@code make backup} excludes the key, but the encrypted file of
  * {@code aionctl backup} contains it.
  *
- * @param own folder of the data-sweeper's state files
+ * @param stateDir folder of the data-sweeper's state files
  */
-record PersonKey(Path own) {
+record PersonKey(Path stateDir) {
 
-    private static final int BYTES = 32;
+    private static final int KEY_BYTES = 32;
 
     /**
      * Returns the key, and creates it on first use.
      *
      * @throws IOException if the key cannot be created or read
      */
-    String read() throws IOException {
-        Files.createDirectories(own);
-        byte[] random = new byte[BYTES];
+    String readOrCreate() throws IOException {
+        Files.createDirectories(stateDir);
+        byte[] random = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(random);
-        byte[] fresh = HexFormat.of().formatHex(random).getBytes(StandardCharsets.UTF_8);
-        return new String(CreateOnceFile.readOrCreate(own.resolve("erasures.key"), fresh), StandardCharsets.UTF_8)
+        byte[] newKey = HexFormat.of().formatHex(random).getBytes(StandardCharsets.UTF_8);
+        return new String(CreateOnceFile.readOrCreate(stateDir.resolve("erasures.key"), newKey), StandardCharsets.UTF_8)
                 .strip();
     }
 }

@@ -14,15 +14,15 @@ public enum PersonalDataService {
     /** Stores log lines. */
     AVIS_BACKEND("avis-backend");
 
-    private final String service;
+    private final String serviceName;
 
-    PersonalDataService(String service) {
-        this.service = service;
+    PersonalDataService(String serviceName) {
+        this.serviceName = serviceName;
     }
 
     /** Returns the service's name in config/services.txt. */
-    String service() {
-        return service;
+    String serviceName() {
+        return serviceName;
     }
 
     /** Resolves the address of a service. The result is empty until the web server has started. */

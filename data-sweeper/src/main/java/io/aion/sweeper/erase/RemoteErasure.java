@@ -5,7 +5,7 @@ import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Wanted;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.sweep.FileEraser;
-import io.aion.sweeper.sweep.RemainingReasons;
+import io.aion.sweeper.sweep.RetryReasons;
 import io.aion.sweeper.watch.DataPaths;
 import java.io.IOException;
 
@@ -17,68 +17,68 @@ import java.io.IOException;
 final class RemoteErasure {
 
     private final ErasureClient client;
-    private final DataPaths data;
-    private final FileEraser.ErasureRun files;
-    private final RemainingReasons reasons;
-    private long parked;
-    private long statics;
-    private long lines;
-    private long states;
+    private final DataPaths dataPaths;
+    private final FileEraser.ErasureRun fileRun;
+    private final RetryReasons retryReasons;
+    private long parkedCount;
+    private long staticKanbanCount;
+    private long logLineCount;
+    private long ruleStateCount;
 
-    RemoteErasure(ErasureClient client, DataPaths data, FileEraser.ErasureRun files) {
+    RemoteErasure(ErasureClient client, DataPaths dataPaths, FileEraser.ErasureRun fileRun) {
         this.client = client;
-        this.data = data;
-        this.files = files;
-        this.reasons = files.retryReasons();
+        this.dataPaths = dataPaths;
+        this.fileRun = fileRun;
+        this.retryReasons = fileRun.retryReasons();
     }
 
     /** Erases the matching data in every service that is available. */
-    void erase(Wanted wanted) {
-        eraseParked(wanted);
-        reasons.attempt(() -> {
-            states += post(PersonalDataService.STATUS_KANBAN, Wanted.RULE_STATES_PATH, wanted)
+    void erase(Wanted criteria) {
+        eraseParked(criteria);
+        retryReasons.attempt(() -> {
+            ruleStateCount += post(PersonalDataService.STATUS_KANBAN, Wanted.RULE_STATES_PATH, criteria)
                     .gone();
-            statics += eraseStatics(wanted);
+            staticKanbanCount += eraseStaticKanban(criteria);
         });
-        reasons.attempt(() -> lines +=
-                post(PersonalDataService.AVIS_BACKEND, Wanted.LOG_LINES_PATH, wanted).gone());
+        retryReasons.attempt(() -> logLineCount +=
+                post(PersonalDataService.AVIS_BACKEND, Wanted.LOG_LINES_PATH, criteria).gone());
     }
 
     /** Erases only parked kanban, which would otherwise protect their files from deletion. */
-    void eraseParked(Wanted wanted) {
-        reasons.attempt(() -> parked +=
-                post(PersonalDataService.SERVICE_BROKER, Wanted.PARKED_PATH, wanted).gone());
+    void eraseParked(Wanted criteria) {
+        retryReasons.attempt(() -> parkedCount +=
+                post(PersonalDataService.SERVICE_BROKER, Wanted.PARKED_PATH, criteria).gone());
     }
 
     /**
      * Erases static kanban, and returns their number. First finds their files with a dry run, and deletes the files.
      * The kanban stay until all files are gone, because a retry could not find the files without the kanban.
      */
-    private long eraseStatics(Wanted wanted) throws IOException {
-        Erased found = post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC_KANBAN_PATH, wanted.asDryRun());
-        boolean filesGone = true;
-        for (String path : data.files(Kanban.empty().withFiles(RuleScope.DATA, found.files()), "")) {
+    private long eraseStaticKanban(Wanted criteria) throws IOException {
+        Erased preview = post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC_KANBAN_PATH, criteria.asDryRun());
+        boolean allFilesDeleted = true;
+        for (String path : dataPaths.pathsOf(Kanban.empty().withFiles(RuleScope.DATA, preview.files()), "")) {
             // Never delete an instance's whole folder, even if a kanban names it.
-            filesGone &= !DataPaths.isBelowInstance(path) || files.erasePath(path);
+            allFilesDeleted &= !DataPaths.isBelowInstance(path) || fileRun.erasePath(path);
         }
         // Report files outside the data folder, where AION deletes nothing.
-        files.remains(data.outsideNote("", found.files()));
-        if (wanted.dryRun()) {
-            return found.gone();
+        fileRun.unerasable(dataPaths.noteIfOutsideData("", preview.files()));
+        if (criteria.dryRun()) {
+            return preview.gone();
         }
-        return filesGone
-                ? post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC_KANBAN_PATH, wanted).gone()
+        return allFilesDeleted
+                ? post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC_KANBAN_PATH, criteria).gone()
                 : 0;
     }
 
-    private Erased post(PersonalDataService service, String path, Wanted wanted) throws IOException {
-        Erased erased = client.post(service, path, wanted, Erased.class);
-        reasons.add(erased.left());
+    private Erased post(PersonalDataService service, String path, Wanted criteria) throws IOException {
+        Erased erased = client.post(service, path, criteria, Erased.class);
+        retryReasons.add(erased.left());
         return erased;
     }
 
     /** Returns the totals, including the given number of kanban that the caller erased from the log. */
-    ErasedCounts counts(long kanban) {
-        return new ErasedCounts(files.files(), files.bytes(), kanban, parked, statics, lines, states);
+    ErasedCounts counts(long kanbanCount) {
+        return new ErasedCounts(fileRun.fileCount(), fileRun.totalBytes(), kanbanCount, parkedCount, staticKanbanCount, logLineCount, ruleStateCount);
     }
 }

@@ -18,26 +18,26 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Erases personal data when its retention period in services.yml ends. Only {@link #all} is thread-safe. */
+/** Erases personal data when its retention period in services.yml ends. Only {@link #statuses} is thread-safe. */
 final class RetentionEnforcer {
 
-    private final FormerServices former;
-    private final FileEraser files;
+    private final FormerServices formerServices;
+    private final FileEraser fileEraser;
     private final ErasureClient client;
-    private final DataPaths folder;
+    private final DataPaths dataPaths;
     private final Clock clock;
     private volatile Map<String, Term> statuses = Map.of();
 
-    RetentionEnforcer(FormerServices former, FileEraser files, ErasureClient client, DataPaths folder, Clock clock) {
-        this.former = former;
-        this.folder = folder;
-        this.files = files;
+    RetentionEnforcer(FormerServices formerServices, FileEraser fileEraser, ErasureClient client, DataPaths dataPaths, Clock clock) {
+        this.formerServices = formerServices;
+        this.dataPaths = dataPaths;
+        this.fileEraser = fileEraser;
         this.client = client;
         this.clock = clock;
     }
 
     /** Returns the status of each microservice that has a retention period. */
-    List<Term> all() {
+    List<Term> statuses() {
         return List.copyOf(statuses.values());
     }
 
@@ -45,56 +45,56 @@ final class RetentionEnforcer {
      * Erases the expired data of all microservices. That includes those removed from services.yml, whose retention
      * settings {@link FormerServices} remembers.
      */
-    void enforce(ServicesFile file) {
-        folder.refresh();
+    void enforce(ServicesFile services) {
+        dataPaths.refresh();
         Map<String, Term> updated = new TreeMap<>();
-        former.update(file, trustedNow())
+        formerServices.update(services, trustedNow())
                 .forEach((service, data) ->
-                        data.keep().ifPresent(keep -> updated.put(service, enforce(service, data, keep))));
+                        data.keep().ifPresent(retention -> updated.put(service, enforce(service, data, retention))));
         statuses = updated;
     }
 
     /** Returns the current time, ignoring any recent forward jump of the clock, which may be a mistake. */
     private Instant trustedNow() {
-        return Instant.ofEpochMilli(files.now().believed());
+        return Instant.ofEpochMilli(fileEraser.now().trustedNow());
     }
 
     /**
      * Erases one microservice's expired data, and returns the new status. This covers its files, its logged kanban, the
      * copies in AION's other services, and the outputs in its {@linkplain HandlerJournals journals}.
      */
-    private Term enforce(String service, PersonalData data, Duration keep) {
-        SweepTime now = files.now();
-        FileEraser.ErasureRun run = files.startRun(false);
+    private Term enforce(String service, PersonalData data, Duration retention) {
+        SweepTime now = fileEraser.now();
+        FileEraser.ErasureRun run = fileEraser.startRun(false);
         boolean[] hasFiles = {false};
         run.eraseFolders(service, data.folders(), entry -> {
             hasFiles[0] = true;
-            return now.isOlder(entry.written(), keep.toMillis());
+            return now.isOlder(entry.writtenAt(), retention.toMillis());
         });
         // The range ends at the trusted time minus the retention period, so that a wrong forward jump of the clock does
         // not empty the log. Its start excludes data that only looks old because the clock was not set.
         Span expired =
-                new Span(service, now.oldest(keep.toMillis()), Instant.ofEpochMilli(now.believed() - keep.toMillis()));
+                new Span(service, now.earliestDeletable(retention.toMillis()), Instant.ofEpochMilli(now.trustedNow() - retention.toMillis()));
         // Erase the expired kanban from the log, and count them. A failure is recorded as a reason to retry.
-        long[] kanban = {0};
+        long[] kanbanCount = {0};
         run.retryReasons()
-                .attempt(() -> kanban[0] = client.post(
+                .attempt(() -> kanbanCount[0] = client.post(
                                 PersonalDataService.KANBAN_REPLICATOR, LogCalls.REMOVE_SPAN_PATH, expired, Erased.class)
                         .gone());
-        RemoteErasure remote = new RemoteErasure(client, folder, run);
-        Wanted wanted = new Wanted(null, expired, expired.to(), List.of(), false);
-        remote.erase(wanted);
-        new HandlerJournals(files.data()).erase(wanted, run::remains);
+        RemoteErasure remote = new RemoteErasure(client, dataPaths, run);
+        Wanted criteria = new Wanted(null, expired, expired.to(), List.of(), false);
+        remote.erase(criteria);
+        new HandlerJournals(fileEraser.dataFolder()).erase(criteria, run::unerasable);
         // A removed microservice's settings are needed as long as it has files, or an erasure must be retried.
         if (!hasFiles[0] && run.retryReasons().count() == 0) {
-            former.forgetIfExpired(service, trustedNow());
+            formerServices.forgetIfExpired(service, trustedNow());
         }
-        Term before = statuses.get(service);
+        Term previous = statuses.get(service);
         return new Term(
                 service,
-                keep.toSeconds(),
-                remote.counts(kanban[0]).plus(before == null ? ErasedCounts.NOTHING : before.gone()),
-                Stream.concat(run.retryReasons().reasons().stream(), run.remains().stream())
+                retention.toSeconds(),
+                remote.counts(kanbanCount[0]).plus(previous == null ? ErasedCounts.ZERO : previous.gone()),
+                Stream.concat(run.retryReasons().messages().stream(), run.unerasable().stream())
                         .toList(),
                 clock.instant().truncatedTo(ChronoUnit.SECONDS));
     }

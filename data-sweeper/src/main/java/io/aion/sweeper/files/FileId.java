@@ -10,20 +10,20 @@ import java.nio.file.attribute.BasicFileAttributes;
  */
 public record FileId(long device, long inode) {
 
-    private static final String DEVICE = "(dev=";
-    private static final String INODE = ",ino=";
+    private static final String DEVICE_PREFIX = "(dev=";
+    private static final String INODE_PREFIX = ",ino=";
 
     /**
      * Parses the file key, such as {@code (dev=803,ino=42)}. Java exposes device and inode only in this string form.
      */
     static FileId of(BasicFileAttributes attributes) {
         String key = String.valueOf(attributes.fileKey());
-        int middle = key.indexOf(INODE);
-        if (!key.startsWith(DEVICE) || middle < 0) {
+        int inodeStart = key.indexOf(INODE_PREFIX);
+        if (!key.startsWith(DEVICE_PREFIX) || inodeStart < 0) {
             throw new IllegalStateException("files have no numbers on this system, but " + key);
         }
         return new FileId(
-                Long.parseUnsignedLong(key, DEVICE.length(), middle, 16),
-                Long.parseLong(key, middle + INODE.length(), key.length() - 1, 10));
+                Long.parseUnsignedLong(key, DEVICE_PREFIX.length(), inodeStart, 16),
+                Long.parseLong(key, inodeStart + INODE_PREFIX.length(), key.length() - 1, 10));
     }
 }

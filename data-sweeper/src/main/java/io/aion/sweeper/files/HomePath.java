@@ -24,11 +24,11 @@ public final class HomePath {
     public static String normalize(Path home, String path) throws IOException {
         Path result = Path.of(path).normalize();
         if (result.isAbsolute()) {
-            Path real = real(home);
+            Path realHome = realPath(home);
             // The path may start with the home as configured, or with the home's links resolved.
             result = result.startsWith(home)
                     ? home.relativize(result)
-                    : result.startsWith(real) ? real.relativize(result) : result;
+                    : result.startsWith(realHome) ? realHome.relativize(result) : result;
         }
         return result.toString();
     }
@@ -44,21 +44,21 @@ public final class HomePath {
         if (UnicodeNames.isAscii(path) || path.startsWith("/")) {
             return List.of(path);
         }
-        List<String> found = List.of("");
+        List<String> existing = List.of("");
         for (String name : path.split("/")) {
-            List<String> forms = Stream.of(
+            List<String> variants = Stream.of(
                             name, UnicodeNames.composed(name), Normalizer.normalize(name, Normalizer.Form.NFD))
                     .distinct()
                     .toList();
-            found = found.stream()
-                    .flatMap(folder -> forms.stream().map(form -> folder.isEmpty() ? form : folder + "/" + form))
+            existing = existing.stream()
+                    .flatMap(folder -> variants.stream().map(variant -> folder.isEmpty() ? variant : folder + "/" + variant))
                     .filter(spelling -> new File(home.toFile(), spelling).exists())
                     .toList();
         }
-        return found.isEmpty() ? List.of(path) : found;
+        return existing.isEmpty() ? List.of(path) : existing;
     }
 
-    private static Path real(Path home) throws IOException {
+    private static Path realPath(Path home) throws IOException {
         try {
             return home.toRealPath();
         } catch (NoSuchFileException e) {

@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class JavaFolder implements OpenFolder {
 
-    private static final int BATCH = 1_000;
+    private static final int BATCH_SIZE = 1_000;
 
     private final SecureDirectoryStream<Path> folder;
     private final Iterator<Path> entries;
     private final List<Path> names = new ArrayList<>();
-    private final @Nullable Stat[] stats = new Stat[BATCH];
+    private final @Nullable Stat[] stats = new Stat[BATCH_SIZE];
 
     /** The result of reading an entry's attributes. */
     private sealed interface Stat {
         record Success(BasicFileAttributes attributes) implements Stat {}
 
-        record Failed(IOException reason) implements Stat {}
+        record Failure(IOException reason) implements Stat {}
     }
 
     private JavaFolder(SecureDirectoryStream<Path> folder) {
@@ -41,11 +41,11 @@ final class JavaFolder implements OpenFolder {
     }
 
     static JavaFolder of(Path path) throws IOException {
-        DirectoryStream<Path> opened = Files.newDirectoryStream(path);
-        if (opened instanceof SecureDirectoryStream<Path> folder) {
+        DirectoryStream<Path> stream = Files.newDirectoryStream(path);
+        if (stream instanceof SecureDirectoryStream<Path> folder) {
             return new JavaFolder(folder);
         }
-        opened.close();
+        stream.close();
         throw new IOException("the system can't delete relative to open folders");
     }
 
@@ -59,7 +59,7 @@ final class JavaFolder implements OpenFolder {
     public int readBatch() throws IOException {
         names.clear();
         try {
-            while (names.size() < BATCH && entries.hasNext()) {
+            while (names.size() < BATCH_SIZE && entries.hasNext()) {
                 names.add(entries.next().getFileName());
             }
         } catch (DirectoryIteratorException e) {
@@ -69,7 +69,7 @@ final class JavaFolder implements OpenFolder {
     }
 
     @Override
-    public void select(String name) {
+    public void selectEntry(String name) {
         names.clear();
         names.add(Path.of(name));
     }
@@ -80,20 +80,20 @@ final class JavaFolder implements OpenFolder {
     }
 
     @Override
-    public void stat(int worker, int index) {
+    public void stat(int thread, int index) {
         try {
             stats[index] = new Stat.Success(folder.getFileAttributeView(
                             names.get(index), BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                     .readAttributes());
         } catch (IOException e) {
-            stats[index] = new Stat.Failed(e);
+            stats[index] = new Stat.Failure(e);
         }
     }
 
     private BasicFileAttributes attributes(int index) throws IOException {
         return switch (stats[index]) {
             case Stat.Success(BasicFileAttributes attributes) -> attributes;
-            case Stat.Failed(IOException reason) -> throw reason;
+            case Stat.Failure(IOException reason) -> throw reason;
             case null -> throw new IllegalStateException("nothing was looked at");
         };
     }
@@ -127,7 +127,7 @@ final class JavaFolder implements OpenFolder {
     }
 
     @Override
-    public void delete(int worker, int index) throws IOException {
+    public void delete(int thread, int index) throws IOException {
         if (attributes(index).isDirectory()) {
             folder.deleteDirectory(names.get(index));
         } else {

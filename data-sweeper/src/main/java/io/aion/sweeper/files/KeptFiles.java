@@ -34,13 +34,13 @@ public final class KeptFiles {
     /**
      * A snapshot of the list.
      *
-     * @param date modification time of the list file; empty if it does not exist
-     * @param composed the paths in Unicode NFC, for comparisons
+     * @param modifiedAt modification time of the list file; empty if it does not exist
+     * @param composedPaths the paths in Unicode NFC, for comparisons
      */
-    private record Snapshot(Optional<Instant> date, Set<String> paths, Set<String> composed) {
+    private record Snapshot(Optional<Instant> modifiedAt, Set<String> paths, Set<String> composedPaths) {
 
-        Snapshot(Optional<Instant> date, Set<String> paths) {
-            this(date, paths, paths.stream().map(UnicodeNames::composed).collect(Collectors.toSet()));
+        Snapshot(Optional<Instant> modifiedAt, Set<String> paths) {
+            this(modifiedAt, paths, paths.stream().map(UnicodeNames::composed).collect(Collectors.toSet()));
         }
     }
 
@@ -53,16 +53,16 @@ public final class KeptFiles {
 
     private Snapshot read() throws IOException {
         // Read the modification time first, so that a concurrent change causes another reload.
-        Optional<Instant> date = file.lastModified();
+        Optional<Instant> modifiedAt = file.lastModified();
         return new Snapshot(
-                date,
+                modifiedAt,
                 file.read().lines().filter(line -> !line.isEmpty()).collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /** Reloads the list if the file has changed, because its disk may be mounted after AION starts. */
     private synchronized Snapshot reload() {
         try {
-            if (!file.lastModified().equals(snapshot.date())) {
+            if (!file.lastModified().equals(snapshot.modifiedAt())) {
                 snapshot = read();
             }
             return snapshot;
@@ -90,12 +90,12 @@ public final class KeptFiles {
      */
     public boolean protectsFolder(String path) {
         String folder = UnicodeNames.composed(path);
-        Set<String> kept = (folder.indexOf('/') < 0 ? reload() : snapshot).composed();
-        if (kept.isEmpty()) {
+        Set<String> protectedPaths = (folder.indexOf('/') < 0 ? reload() : snapshot).composedPaths();
+        if (protectedPaths.isEmpty()) {
             return false;
         }
         for (int end = folder.length(); end > 0; end = folder.lastIndexOf('/', end - 1)) {
-            if (kept.contains(folder.substring(0, end))) {
+            if (protectedPaths.contains(folder.substring(0, end))) {
                 return true;
             }
         }
@@ -103,12 +103,12 @@ public final class KeptFiles {
     }
 
     /** Returns the names of the protected entries directly in a folder, in Unicode's composed form (NFC). */
-    public Set<String> namesIn(String folder) {
-        Set<String> kept = snapshot.composed();
+    public Set<String> protectedNamesIn(String folder) {
+        Set<String> protectedPaths = snapshot.composedPaths();
         String prefix = UnicodeNames.composed(folder) + "/";
-        return kept.isEmpty()
+        return protectedPaths.isEmpty()
                 ? Set.of()
-                : kept.stream()
+                : protectedPaths.stream()
                         .filter(path -> path.startsWith(prefix) && path.indexOf('/', prefix.length()) < 0)
                         .map(path -> path.substring(prefix.length()))
                         .collect(Collectors.toUnmodifiableSet());
@@ -120,39 +120,39 @@ public final class KeptFiles {
      * @param path absolute, or relative to AION's home
      * @return the path as it is stored
      */
-    public synchronized String keep(String path) throws KeptPathException, IOException {
+    public synchronized String protect(String path) throws KeptPathException, IOException {
         String relative = normalize(path);
         if (!Files.exists(home.resolve(relative), LinkOption.NOFOLLOW_LINKS)) {
             throw new KeptPathException(relative + " does not exist in " + home);
         }
-        Set<String> next = new TreeSet<>(reload().paths());
-        next.add(relative);
-        if (next.size() > MAX_PATHS) {
+        Set<String> updated = new TreeSet<>(reload().paths());
+        updated.add(relative);
+        if (updated.size() > MAX_PATHS) {
             throw new KeptPathException(MAX_PATHS + " paths are kept already; release some, or keep their folder");
         }
-        write(next);
+        write(updated);
         return relative;
     }
 
     /** Removes the protection of a path, and returns the normalized path. */
-    public synchronized String release(String path) throws KeptPathException, IOException {
+    public synchronized String unprotect(String path) throws KeptPathException, IOException {
         String relative = normalize(path);
-        Set<String> next = new TreeSet<>(reload().paths());
+        Set<String> updated = new TreeSet<>(reload().paths());
         // Try the path as given, and then with links resolved.
-        if (!remove(next, HomePath.normalize(home, path)) && !remove(next, relative)) {
+        if (!remove(updated, HomePath.normalize(home, path)) && !remove(updated, relative)) {
             throw new KeptPathException(relative + " is not kept; 'aionctl keep' lists what is");
         }
-        write(next);
+        write(updated);
         return relative;
     }
 
     private static boolean remove(Set<String> paths, String path) {
-        return paths.removeIf(one -> UnicodeNames.composed(one).equals(UnicodeNames.composed(path)));
+        return paths.removeIf(stored -> UnicodeNames.composed(stored).equals(UnicodeNames.composed(path)));
     }
 
-    private void write(Set<String> next) throws IOException {
-        file.write(String.join("\n", next) + "\n");
-        snapshot = new Snapshot(file.lastModified(), next);
+    private void write(Set<String> updated) throws IOException {
+        file.write(String.join("\n", updated) + "\n");
+        snapshot = new Snapshot(file.lastModified(), updated);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class KeptFiles {
      * location.
      */
     private String resolveLinks(String relative) {
-        List<String> roots = new ArrayList<>(List.of(RuleScope.DATA, RuleSet.RUN));
+        List<String> roots = new ArrayList<>(List.of(RuleScope.DATA, RuleSet.RUN_DIR));
         roots.addAll(LinkedFolders.scan(home).names());
         for (String root : roots) {
             try {
@@ -180,9 +180,9 @@ public final class KeptFiles {
         try {
             String relative = resolveLinks(
                     HomePath.spellings(home, HomePath.normalize(home, path)).getFirst());
-            boolean swept = relative.startsWith(RuleScope.DATA + "/") || relative.startsWith(RuleSet.RUN + "/");
+            boolean isInSweptFolder = relative.startsWith(RuleScope.DATA + "/") || relative.startsWith(RuleSet.RUN_DIR + "/");
             // The list file can't store a line break. U+FFFD marks a name that could not be decoded.
-            if (!swept || relative.indexOf('\n') >= 0 || relative.indexOf('\uFFFD') >= 0) {
+            if (!isInSweptFolder || relative.indexOf('\n') >= 0 || relative.indexOf('\uFFFD') >= 0) {
                 throw new KeptPathException("'" + path + "' is not a file that AION sweeps: these are in "
                         + home.resolve(RuleScope.DATA) + ". Write its path from there on, such as Data/camera_1/a.jpg");
             }

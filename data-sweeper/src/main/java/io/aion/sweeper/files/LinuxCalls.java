@@ -23,10 +23,10 @@ import java.util.Map;
  */
 final class LinuxCalls {
 
-    private static final StructLayout ERROR = Linker.Option.captureStateLayout();
-    private static final long ERRNO_OFFSET = ERROR.byteOffset(PathElement.groupElement("errno"));
+    private static final StructLayout ERROR_LAYOUT = Linker.Option.captureStateLayout();
+    private static final long ERRNO_OFFSET = ERROR_LAYOUT.byteOffset(PathElement.groupElement("errno"));
     /** The size of the segment that receives {@code errno}. */
-    static final long ERROR_BYTES = ERROR.byteSize();
+    static final long ERROR_BYTES = ERROR_LAYOUT.byteSize();
 
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
@@ -47,7 +47,7 @@ final class LinuxCalls {
     /** A buffer size that exceeds {@code struct statvfs}. */
     private static final int STATVFS_BYTES = 256;
     /** The offset of {@code f_files} in {@code struct statvfs}; {@code f_ffree} follows. */
-    private static final int F_FILES = 40;
+    private static final int F_FILES_OFFSET = 40;
 
     /** The charset in which the JVM passes file names to the operating system. */
     static final Charset NAME_CHARSET = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
@@ -55,27 +55,27 @@ final class LinuxCalls {
     private static final int O_CLOEXEC = 0x80000;
     private static final int AT_REMOVEDIR = 0x200;
     /** The values of {@code O_DIRECTORY} and {@code O_NOFOLLOW}, which depend on the architecture. */
-    private static final Map<String, List<Integer>> FLAGS =
+    private static final Map<String, List<Integer>> OPEN_FLAGS_BY_ARCH =
             Map.of("amd64", List.of(0x10000, 0x20000), "aarch64", List.of(0x4000, 0x8000));
 
     /** Whether the calls can be used. Old systems lack some of them, and the JVM must have native access enabled. */
-    static final boolean AVAILABLE = available();
+    static final boolean AVAILABLE = isAvailable();
 
     private LinuxCalls() {}
 
     /** Holds the method handles. They are linked on first use, because that takes about 50 ms. */
-    private static final class Calls {
-        static final MethodHandle STATX = call("statx", INT, INT, LONG, INT, INT, LONG);
-        static final MethodHandle GETDENTS = call("getdents64", LONG, INT, LONG, LONG);
-        static final MethodHandle OPENAT = call("openat", INT, INT, LONG, INT);
-        static final MethodHandle UNLINKAT = call("unlinkat", INT, INT, LONG, INT);
-        static final MethodHandle CLOSE = call("close", INT, INT);
-        static final MethodHandle STATVFS = call("statvfs", INT, LONG, LONG);
-        static final MethodHandle SETPRIORITY = call("setpriority", INT, INT, INT, INT);
-        static final int O_DIRECTORY = flag(0);
-        static final int O_NOFOLLOW = flag(1);
+    private static final class Handles {
+        static final MethodHandle STATX = link("statx", INT, INT, LONG, INT, INT, LONG);
+        static final MethodHandle GETDENTS = link("getdents64", LONG, INT, LONG, LONG);
+        static final MethodHandle OPENAT = link("openat", INT, INT, LONG, INT);
+        static final MethodHandle UNLINKAT = link("unlinkat", INT, INT, LONG, INT);
+        static final MethodHandle CLOSE = link("close", INT, INT);
+        static final MethodHandle STATVFS = link("statvfs", INT, LONG, LONG);
+        static final MethodHandle SETPRIORITY = link("setpriority", INT, INT, INT, INT);
+        static final int O_DIRECTORY = openFlag(0);
+        static final int O_NOFOLLOW = openFlag(1);
 
-        private static MethodHandle call(String name, ValueLayout result, ValueLayout... arguments) {
+        private static MethodHandle link(String name, ValueLayout result, ValueLayout... arguments) {
             Linker linker = Linker.nativeLinker();
             return linker.downcallHandle(
                     linker.defaultLookup().findOrThrow(name),
@@ -83,14 +83,14 @@ final class LinuxCalls {
                     Linker.Option.captureCallState("errno"));
         }
 
-        private static int flag(int which) {
-            return FLAGS.getOrDefault(System.getProperty("os.arch"), List.of()).get(which);
+        private static int openFlag(int index) {
+            return OPEN_FLAGS_BY_ARCH.getOrDefault(System.getProperty("os.arch"), List.of()).get(index);
         }
     }
 
-    private static boolean available() {
+    private static boolean isAvailable() {
         return System.getProperty("os.name").equals("Linux")
-                && FLAGS.containsKey(System.getProperty("os.arch"))
+                && OPEN_FLAGS_BY_ARCH.containsKey(System.getProperty("os.arch"))
                 && LinuxCalls.class.getModule().isNativeAccessEnabled()
                 && List.of("statx", "getdents64", "openat", "unlinkat", "close", "statvfs", "setpriority").stream()
                         .allMatch(name ->
@@ -98,18 +98,18 @@ final class LinuxCalls {
     }
 
     /** Reads a file's attributes. Returns a negative number on failure. */
-    static int statx(MemorySegment error, int folder, long name, int flags, int mask, long buffer) {
+    static int statx(MemorySegment error, int folderFd, long nameAddress, int flags, int mask, long buffer) {
         try {
-            return (int) Calls.STATX.invokeExact(error, folder, name, flags, mask, buffer);
+            return (int) Handles.STATX.invokeExact(error, folderFd, nameAddress, flags, mask, buffer);
         } catch (Throwable e) {
             throw unexpected(e);
         }
     }
 
     /** Reads the next entries of a folder. Returns the byte count, 0 at the end, or a negative number on failure. */
-    static long getdents(MemorySegment error, int folder, long buffer, long size) {
+    static long getdents(MemorySegment error, int folderFd, long buffer, long size) {
         try {
-            return (long) Calls.GETDENTS.invokeExact(error, folder, buffer, size);
+            return (long) Handles.GETDENTS.invokeExact(error, folderFd, buffer, size);
         } catch (Throwable e) {
             throw unexpected(e);
         }
@@ -117,44 +117,44 @@ final class LinuxCalls {
 
     /**
      * Opens a folder, and returns its file descriptor, or a negative number on failure. Opening a link fails unless
-     * {@code follow} is set.
+     * {@code followLinks} is set.
      */
-    static int open(MemorySegment error, int folder, long name, boolean follow) {
-        int flags = O_CLOEXEC | Calls.O_DIRECTORY | (follow ? 0 : Calls.O_NOFOLLOW);
+    static int open(MemorySegment error, int folderFd, long nameAddress, boolean followLinks) {
+        int flags = O_CLOEXEC | Handles.O_DIRECTORY | (followLinks ? 0 : Handles.O_NOFOLLOW);
         try {
-            return (int) Calls.OPENAT.invokeExact(error, folder, name, flags);
+            return (int) Handles.OPENAT.invokeExact(error, folderFd, nameAddress, flags);
         } catch (Throwable e) {
             throw unexpected(e);
         }
     }
 
     /** Deletes a file or an empty folder. Returns a negative number on failure. */
-    static int unlink(MemorySegment error, int folder, long name, boolean isFolder) {
+    static int unlink(MemorySegment error, int folderFd, long nameAddress, boolean isFolder) {
         try {
-            return (int) Calls.UNLINKAT.invokeExact(error, folder, name, isFolder ? AT_REMOVEDIR : 0);
+            return (int) Handles.UNLINKAT.invokeExact(error, folderFd, nameAddress, isFolder ? AT_REMOVEDIR : 0);
         } catch (Throwable e) {
             throw unexpected(e);
         }
     }
 
-    static void close(MemorySegment error, int folder) {
+    static void close(MemorySegment error, int folderFd) {
         try {
-            int unused = (int) Calls.CLOSE.invokeExact(error, folder);
+            int unused = (int) Handles.CLOSE.invokeExact(error, folderFd);
         } catch (Throwable e) {
             throw unexpected(e);
         }
     }
 
     /** Returns the total and the free number of inodes of a folder's file system. */
-    static long[] inodes(Path folder) throws IOException {
+    static long[] readInodeCounts(Path folder) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment error = arena.allocate(ERROR);
+            MemorySegment error = arena.allocate(ERROR_LAYOUT);
             MemorySegment name = arena.allocateFrom(folder.toString(), NAME_CHARSET);
-            MemorySegment disk = arena.allocate(STATVFS_BYTES, Long.BYTES);
-            if ((int) Calls.STATVFS.invokeExact(error, name.address(), disk.address()) < 0) {
-                throw failure(error, folder.toString());
+            MemorySegment statvfs = arena.allocate(STATVFS_BYTES, Long.BYTES);
+            if ((int) Handles.STATVFS.invokeExact(error, name.address(), statvfs.address()) < 0) {
+                throw toException(error, folder.toString());
             }
-            return new long[] {disk.get(LONG, F_FILES), disk.get(LONG, F_FILES + Long.BYTES)};
+            return new long[] {statvfs.get(LONG, F_FILES_OFFSET), statvfs.get(LONG, F_FILES_OFFSET + Long.BYTES)};
         } catch (IOException e) {
             throw e;
         } catch (Throwable e) {
@@ -169,7 +169,7 @@ final class LinuxCalls {
         }
         try (Arena arena = Arena.ofConfined()) {
             // The arguments are PRIO_PROCESS (0) and the process ID 0, which on Linux means the calling thread.
-            int unused = (int) Calls.SETPRIORITY.invokeExact(arena.allocate(ERROR), 0, 0, NICE);
+            int unused = (int) Handles.SETPRIORITY.invokeExact(arena.allocate(ERROR_LAYOUT), 0, 0, NICE);
         } catch (Throwable e) {
             throw unexpected(e);
         }
@@ -180,8 +180,8 @@ final class LinuxCalls {
     }
 
     /** Converts the captured {@code errno} to an exception. */
-    static IOException failure(MemorySegment error, String name) {
-        return failure(errno(error), name);
+    static IOException toException(MemorySegment error, String name) {
+        return toException(errno(error), name);
     }
 
     /** Returns the captured {@code errno}, which is positive. */
@@ -190,14 +190,14 @@ final class LinuxCalls {
     }
 
     /** Converts an {@code errno} value to an exception. */
-    static IOException failure(int number, String name) {
-        return switch (number) {
+    static IOException toException(int errno, String name) {
+        return switch (errno) {
             case ENOENT -> new NoSuchFileException(name);
             case EPERM, EACCES -> new AccessDeniedException(name);
             case EIO -> new FileSystemException(name, null, "the disk can't be read or written");
             case EROFS -> new FileSystemException(name, null, "the disk is read-only");
             case EUCLEAN -> new FileSystemException(name, null, "its file system is damaged; repair it with fsck");
-            default -> new FileSystemException(name, null, "error " + number + " of Linux");
+            default -> new FileSystemException(name, null, "error " + errno + " of Linux");
         };
     }
 }

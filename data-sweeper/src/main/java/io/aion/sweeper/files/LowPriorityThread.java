@@ -15,7 +15,7 @@ public final class LowPriorityThread {
             LinuxCalls.lowerPriority();
             return work.get();
         };
-        Executor thread = Thread.ofPlatform().daemon().name("data-sweeper-low-priority")::start;
-        return CompletableFuture.supplyAsync(task, thread).join();
+        Executor executor = Thread.ofPlatform().daemon().name("data-sweeper-low-priority")::start;
+        return CompletableFuture.supplyAsync(task, executor).join();
     }
 }

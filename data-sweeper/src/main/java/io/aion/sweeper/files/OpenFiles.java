@@ -19,51 +19,51 @@ import java.util.Set;
  */
 public final class OpenFiles {
 
-    private static final Path PROCESSES = Path.of("/proc");
+    private static final Path PROC_DIR = Path.of("/proc");
     /** How long a scan stays valid. A scan takes about 10 ms with 20 services, and a large sweep takes many seconds. */
-    private static final long VALID_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long SCAN_TTL_NANOS = Duration.ofSeconds(5).toNanos();
     /** Limits the set to about 10 MB. A typical device has a few thousand open files. */
     private static final int MAX_FILES = 100_000;
 
-    private Set<FileId> open = Set.of();
-    private long nextScan = System.nanoTime();
+    private Set<FileId> openIds = Set.of();
+    private long nextScanNanos = System.nanoTime();
 
     /** Returns whether a process has the file open. */
     public synchronized boolean isOpen(FileId file) {
-        if (System.nanoTime() - nextScan >= 0) {
-            open = scan();
-            nextScan = System.nanoTime() + VALID_NANOS;
+        if (System.nanoTime() - nextScanNanos >= 0) {
+            openIds = scan();
+            nextScanNanos = System.nanoTime() + SCAN_TTL_NANOS;
         }
-        return open.contains(file);
+        return openIds.contains(file);
     }
 
     private static Set<FileId> scan() {
-        Set<FileId> found = new HashSet<>();
-        try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
+        Set<FileId> ids = new HashSet<>();
+        try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC_DIR, "[0-9]*")) {
             for (Path process : processes) {
-                scan(process.resolve("fd"), found);
+                scan(process.resolve("fd"), ids);
             }
         } catch (IOException | DirectoryIteratorException e) {
             // Open files cannot be detected without /proc.
         }
-        return found;
+        return ids;
     }
 
-    private static void scan(Path descriptors, Set<FileId> found) {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(descriptors)) {
-            for (Path file : files) {
-                add(file, found);
+    private static void scan(Path descriptors, Set<FileId> ids) {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(descriptors)) {
+            for (Path descriptor : entries) {
+                add(descriptor, ids);
             }
         } catch (IOException | DirectoryIteratorException e) {
             // The process has exited, or belongs to another user.
         }
     }
 
-    private static void add(Path descriptor, Set<FileId> found) {
+    private static void add(Path descriptor, Set<FileId> ids) {
         try {
-            BasicFileAttributes file = Files.readAttributes(descriptor, BasicFileAttributes.class);
-            if (file.isRegularFile() && found.size() < MAX_FILES) {
-                found.add(FileId.of(file));
+            BasicFileAttributes attributes = Files.readAttributes(descriptor, BasicFileAttributes.class);
+            if (attributes.isRegularFile() && ids.size() < MAX_FILES) {
+                ids.add(FileId.of(attributes));
             }
         } catch (IOException e) {
             // The file was closed in the meantime.

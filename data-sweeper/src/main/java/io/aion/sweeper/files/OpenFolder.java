@@ -22,7 +22,7 @@ interface OpenFolder extends Closeable {
     int readBatch() throws IOException;
 
     /** Replaces the batch with a single entry of this name, whether it exists or not. */
-    void select(String name);
+    void selectEntry(String name);
 
     /** Returns the name of an entry. Invalid UTF-8 is replaced, so the name must not be used to open the file. */
     String name(int index);
@@ -30,9 +30,9 @@ interface OpenFolder extends Closeable {
     /**
      * Reads and caches the attributes of an entry, without following links. May be called concurrently.
      *
-     * @param worker the index of the thread in {@link DeletionThreads}
+     * @param thread the index of the thread in {@link DeletionThreads}
      */
-    void stat(int worker, int index);
+    void stat(int thread, int index);
 
     /**
      * Copies the cached attributes to {@code entry}. Throws {@link java.nio.file.NoSuchFileException} if the file no
@@ -49,7 +49,7 @@ interface OpenFolder extends Closeable {
     /**
      * Deletes a file or an empty folder whose attributes have been read. May be called concurrently.
      *
-     * @param worker the index of the thread in {@link DeletionThreads}
+     * @param thread the index of the thread in {@link DeletionThreads}
      */
-    void delete(int worker, int index) throws IOException;
+    void delete(int thread, int index) throws IOException;
 }

@@ -3,7 +3,7 @@ package io.aion.sweeper.files;
 import io.aion.services.Fault;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.ReloadableFile;
-import io.aion.sweeper.rules.Database;
+import io.aion.sweeper.rules.DatabaseSettings;
 import io.aion.sweeper.rules.RulesFile;
 import io.aion.sweeper.rules.SweepRule;
 import java.nio.file.Path;
@@ -17,23 +17,23 @@ import java.util.Optional;
  */
 public final class RulesSource {
 
-    private record Content(List<SweepRule> rules, Optional<Database> database) {}
+    private record Content(List<SweepRule> rules, Optional<DatabaseSettings> database) {}
 
     private final ReloadableFile<Content> file;
 
     /**
      * Starts with the rules that were last in effect.
      *
-     * @param lastValid stores a copy of the last valid file
-     * @param grace age below which no file is deleted
+     * @param lastValidCopy stores a copy of the last valid file
+     * @param minAge age below which no file is deleted
      */
-    public RulesSource(Path file, AtomicFile lastValid, Duration grace) {
+    public RulesSource(Path file, AtomicFile lastValidCopy, Duration minAge) {
         this.file = new ReloadableFile<>(
-                file, lastValid, content -> parse(content, grace), new Content(List.of(), Optional.empty()));
+                file, lastValidCopy, content -> parse(content, minAge), new Content(List.of(), Optional.empty()));
     }
 
-    private static ReloadableFile.ParseResult<Content> parse(byte[] content, Duration grace) {
-        RulesFile.Parsed parsed = RulesFile.parse(content, grace);
+    private static ReloadableFile.ParseResult<Content> parse(byte[] content, Duration minAge) {
+        RulesFile.ParseResult parsed = RulesFile.parse(content, minAge);
         return new ReloadableFile.ParseResult<>(
                 parsed.rules().map(rules -> new Content(rules, parsed.database())), parsed.faults());
     }
@@ -44,7 +44,7 @@ public final class RulesSource {
     }
 
     /** Returns the database whose tables list files to keep. */
-    public Optional<Database> database() {
+    public Optional<DatabaseSettings> database() {
         return file.value().database();
     }
 

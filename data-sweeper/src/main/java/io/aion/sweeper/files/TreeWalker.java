@@ -23,20 +23,20 @@ public final class TreeWalker<F> {
      * The number of files deleted per batch. It is small, so that a file is deleted soon after the visitor has checked
      * that it is unused.
      */
-    private static final int DELETE_BATCH = 128;
+    private static final int DELETE_BATCH_SIZE = 128;
     /**
      * The number of entries whose attributes are read ahead. It is small, so that the attributes are still current when
      * the visitor sees them.
      */
-    private static final int STAT_BATCH = 256;
+    private static final int STAT_BATCH_SIZE = 256;
     /** Replaces both batch sizes while the walk is throttled. */
-    private static final int THROTTLED_BATCH = 8;
+    private static final int THROTTLED_BATCH_SIZE = 8;
 
     private static final String ACCESS_DENIED = "AION may not look into it";
 
     private final Visitor<F> visitor;
     private final Opener opener;
-    private long device;
+    private long rootDevice;
 
     /** Opens the root folder. */
     interface Opener {
@@ -54,14 +54,14 @@ public final class TreeWalker<F> {
          * Returns the names of the entries to visit, or an empty list to visit all. Naming them avoids listing a folder
          * that may have a million entries.
          */
-        List<String> onlyNames(F folder);
+        List<String> namesToVisit(F folder);
 
         /**
          * Returns whether to delete the folder if it is empty.
          *
-         * @param written when an entry was last created or deleted in the folder, before this walk
+         * @param writtenAt when an entry was last created or deleted in the folder, before this walk
          */
-        default boolean deleteIfEmpty(F folder, long written) {
+        default boolean shouldDeleteIfEmpty(F folder, long writtenAt) {
             return false;
         }
 
@@ -74,21 +74,21 @@ public final class TreeWalker<F> {
         boolean visitFile(F folder, Entry entry);
 
         /** Returns whether to throttle the walk, to leave processors and disk to the kanban traffic. */
-        default boolean slowly() {
+        default boolean shouldThrottle() {
             return false;
         }
 
         /** Called after an entry was deleted. */
-        void deleted(long bytes);
+        void onDeleted(long bytes);
 
         /** Called if an entry could not be deleted. The reason contains no file name. */
-        void failed(F folder, String name, String reason);
+        void onDeleteFailed(F folder, String name, String reason);
 
         /** Called for a mount point, which the walk skips. */
-        void skippedMount(String folder);
+        void onMountSkipped(String folder);
 
         /** Called for a folder that cannot be read. The reason contains no file name. */
-        void unreadable(String folder, String reason);
+        void onUnreadable(String folder, String reason);
     }
 
     /** The file type of an entry. */
@@ -103,36 +103,36 @@ public final class TreeWalker<F> {
     public static final class Entry {
         private final OpenFolder folder;
         /** The entry's index in the folder's current batch. */
-        private int place;
+        private int index;
 
         private @Nullable String name;
         private Kind kind = Kind.OTHER;
         private long bytes;
-        private long written;
-        private long modified;
+        private long writtenAt;
+        private long modifiedAt;
 
         private Entry(OpenFolder folder) {
             this.folder = folder;
         }
 
-        private void load(int next) throws IOException {
-            place = next;
+        private void load(int newIndex) throws IOException {
+            index = newIndex;
             name = null;
-            folder.copyTo(next, this);
+            folder.copyTo(newIndex, this);
         }
 
         /** Sets the attributes that the folder has read. */
-        void set(Kind kind, long bytes, long modified, long created) {
+        void set(Kind kind, long bytes, long modifiedAt, long createdAt) {
             this.kind = kind;
             this.bytes = bytes;
-            this.modified = modified;
-            this.written = Math.max(modified, created);
+            this.modifiedAt = modifiedAt;
+            this.writtenAt = Math.max(modifiedAt, createdAt);
         }
 
         /** Returns the name. Invalid UTF-8 is replaced, so the name must not be used to open the file. */
         public String name() {
             if (name == null) {
-                name = folder.name(place);
+                name = folder.name(index);
             }
             return name;
         }
@@ -155,23 +155,23 @@ public final class TreeWalker<F> {
         /**
          * Returns the later of modification and creation time, because a copied file may keep an old modification time.
          */
-        public long written() {
-            return written;
+        public long writtenAt() {
+            return writtenAt;
         }
 
         /** Returns the modification time, which a restore preserves. */
-        public long modified() {
-            return modified;
+        public long modifiedAt() {
+            return modifiedAt;
         }
 
         /** Returns the file's identity. */
         public FileId id() {
-            return folder.entryId(place);
+            return folder.entryId(index);
         }
     }
 
     /** A subfolder, with the attributes it had when it was listed. */
-    private record Subfolder(int place, FileId id, long written) {}
+    private record Subfolder(int index, FileId id, long writtenAt) {}
 
     /** Creates a walker for the visitor. */
     public TreeWalker(Visitor<F> visitor) {
@@ -192,12 +192,12 @@ public final class TreeWalker<F> {
     public void walk(Path root, String name) {
         try (OpenFolder folder = opener.open(root);
                 DeletionThreads threads = new DeletionThreads()) {
-            device = folder.id().device();
+            rootDevice = folder.id().device();
             visitFolder(folder, name, 0, threads);
         } catch (NoSuchFileException e) {
             // The root does not exist yet.
         } catch (IOException e) {
-            visitor.unreadable(name, reason(e, ACCESS_DENIED));
+            visitor.onUnreadable(name, reason(e, ACCESS_DENIED));
         }
     }
 
@@ -207,10 +207,10 @@ public final class TreeWalker<F> {
         if (context == null) {
             return null;
         }
-        List<String> only = visitor.onlyNames(context);
-        if (!only.isEmpty()) {
-            only.forEach(name -> {
-                folder.select(name);
+        List<String> names = visitor.namesToVisit(context);
+        if (!names.isEmpty()) {
+            names.forEach(name -> {
+                folder.selectEntry(name);
                 visitBatch(folder, 1, path, context, depth, threads);
             });
             return context;
@@ -220,7 +220,7 @@ public final class TreeWalker<F> {
                 visitBatch(folder, count, path, context, depth, threads);
             }
         } catch (IOException e) {
-            visitor.unreadable(path, reason(e, ACCESS_DENIED));
+            visitor.onUnreadable(path, reason(e, ACCESS_DENIED));
         }
         return context;
     }
@@ -228,42 +228,42 @@ public final class TreeWalker<F> {
     /** Processes one batch: first its files, then its subfolders. */
     private void visitBatch(OpenFolder folder, int count, String path, F context, int depth, DeletionThreads threads) {
         Entry entry = new Entry(folder);
-        List<Subfolder> folders = new ArrayList<>();
-        int[] toDelete = new int[Math.min(count, DELETE_BATCH)];
-        long[] bytes = new long[toDelete.length];
-        int queued = 0;
+        List<Subfolder> subfolders = new ArrayList<>();
+        int[] toDelete = new int[Math.min(count, DELETE_BATCH_SIZE)];
+        long[] sizes = new long[toDelete.length];
+        int queuedCount = 0;
         int statEnd = 0;
-        boolean throttled = visitor.slowly();
-        for (int place = 0; place < count; place++) {
-            if (place == statEnd) {
-                statEnd = Math.min(count, place + (throttled ? THROTTLED_BATCH : STAT_BATCH));
-                threads.stat(folder, place, statEnd, throttled);
+        boolean throttled = visitor.shouldThrottle();
+        for (int index = 0; index < count; index++) {
+            if (index == statEnd) {
+                statEnd = Math.min(count, index + (throttled ? THROTTLED_BATCH_SIZE : STAT_BATCH_SIZE));
+                threads.stat(folder, index, statEnd, throttled);
             }
             try {
-                entry.load(place);
+                entry.load(index);
                 if (entry.kind == Kind.FOLDER) {
-                    folders.add(new Subfolder(place, entry.id(), entry.written()));
+                    subfolders.add(new Subfolder(index, entry.id(), entry.writtenAt()));
                 } else if (visitor.visitFile(context, entry)) {
-                    bytes[queued] = entry.bytes();
-                    toDelete[queued++] = place;
+                    sizes[queuedCount] = entry.bytes();
+                    toDelete[queuedCount++] = index;
                 }
             } catch (NoSuchFileException e) {
                 // The entry was deleted in the meantime.
             } catch (IOException e) {
-                visitor.unreadable(path + "/" + folder.name(place), reason(e, ACCESS_DENIED));
+                visitor.onUnreadable(path + "/" + folder.name(index), reason(e, ACCESS_DENIED));
             }
-            if (queued == (throttled ? THROTTLED_BATCH : DELETE_BATCH) || place == count - 1) {
-                delete(folder, context, toDelete, bytes, queued, throttled, threads);
-                queued = 0;
-                throttled = visitor.slowly();
+            if (queuedCount == (throttled ? THROTTLED_BATCH_SIZE : DELETE_BATCH_SIZE) || index == count - 1) {
+                delete(folder, context, toDelete, sizes, queuedCount, throttled, threads);
+                queuedCount = 0;
+                throttled = visitor.shouldThrottle();
             }
         }
-        for (Subfolder child : folders) {
-            String name = path + "/" + folder.name(child.place());
-            F inside = descend(folder, child, name, depth + 1, threads);
-            if (inside != null && visitor.deleteIfEmpty(inside, child.written())) {
+        for (Subfolder child : subfolders) {
+            String name = path + "/" + folder.name(child.index());
+            F childContext = descend(folder, child, name, depth + 1, threads);
+            if (childContext != null && visitor.shouldDeleteIfEmpty(childContext, child.writtenAt())) {
                 // Fails harmlessly if the folder is not empty, even if a file has just arrived.
-                threads.delete(folder, new int[] {child.place()}, 1, visitor.slowly());
+                threads.delete(folder, new int[] {child.index()}, 1, visitor.shouldThrottle());
             }
         }
     }
@@ -271,18 +271,18 @@ public final class TreeWalker<F> {
     private void delete(
             OpenFolder folder,
             F context,
-            int[] places,
-            long[] bytes,
+            int[] indexes,
+            long[] sizes,
             int count,
             boolean throttled,
             DeletionThreads threads) {
-        @Nullable IOException[] failures = threads.delete(folder, places, count, throttled);
+        @Nullable IOException[] failures = threads.delete(folder, indexes, count, throttled);
         for (int i = 0; i < count; i++) {
             IOException failure = failures[i];
             if (failure == null) {
-                visitor.deleted(bytes[i]);
+                visitor.onDeleted(sizes[i]);
             } else if (!(failure instanceof NoSuchFileException)) {
-                visitor.failed(context, folder.name(places[i]), reason(failure, "its folder belongs to another user"));
+                visitor.onDeleteFailed(context, folder.name(indexes[i]), reason(failure, "its folder belongs to another user"));
             }
         }
     }
@@ -290,14 +290,14 @@ public final class TreeWalker<F> {
     /** Visits a subfolder, and returns the visitor's context for it. Returns null if the subfolder was not visited. */
     private @Nullable F descend(OpenFolder parent, Subfolder child, String path, int depth, DeletionThreads threads) {
         if (depth > MAX_DEPTH) {
-            visitor.unreadable(path, "it is more than " + MAX_DEPTH + " folders deep");
+            visitor.onUnreadable(path, "it is more than " + MAX_DEPTH + " folders deep");
             return null;
         }
-        if (child.id().device() != device) {
-            visitor.skippedMount(path);
+        if (child.id().device() != rootDevice) {
+            visitor.onMountSkipped(path);
             return null;
         }
-        try (OpenFolder folder = parent.open(child.place())) {
+        try (OpenFolder folder = parent.open(child.index())) {
             // Skip a folder that was replaced after it was listed. The next sweep visits it.
             if (folder.id().equals(child.id())) {
                 return visitFolder(folder, path, depth, threads);
@@ -305,16 +305,16 @@ public final class TreeWalker<F> {
         } catch (NoSuchFileException e) {
             // The folder was deleted in the meantime.
         } catch (IOException e) {
-            visitor.unreadable(path, reason(e, ACCESS_DENIED));
+            visitor.onUnreadable(path, reason(e, ACCESS_DENIED));
         }
         return null;
     }
 
-    private static String reason(IOException e, String denied) {
+    private static String reason(IOException e, String accessDeniedReason) {
         if (e instanceof AccessDeniedException) {
-            return denied;
+            return accessDeniedReason;
         }
-        String reason = e instanceof FileSystemException known ? known.getReason() : e.getMessage();
+        String reason = e instanceof FileSystemException fileError ? fileError.getReason() : e.getMessage();
         return reason == null ? e.getClass().getSimpleName() : reason;
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.ToLongFunction;
 public final class DiskTrend {
 
     /** The interval between samples. */
-    public static final Duration STEP = Duration.ofMinutes(1);
+    public static final Duration SAMPLE_INTERVAL = Duration.ofMinutes(1);
 
     private static final int MAX_SAMPLES = 61;
     /** The minimum number of samples for an estimate. */
@@ -20,20 +20,20 @@ public final class DiskTrend {
      * A disk counts as staying full after this many consecutive samples above the limit. Fewer would not do, because a
      * large sweep takes a few minutes to free space.
      */
-    private static final int FULL_SAMPLES = 6;
+    private static final int STAYS_FULL_SAMPLES = 6;
     /** Estimates beyond a year are not meaningful. */
     private static final double MAX_HOURS = 365 * 24;
 
     private final List<Sample> samples = new ArrayList<>();
 
-    private record Sample(Instant at, Usage usage) {}
+    private record Sample(Instant at, DiskUsage usage) {}
 
     /**
      * Adds a sample.
      *
      * @param at the time on a monotonic clock
      */
-    public void add(Instant at, Usage usage) {
+    public void add(Instant at, DiskUsage usage) {
         if (samples.size() == MAX_SAMPLES) {
             samples.removeFirst();
         }
@@ -42,41 +42,41 @@ public final class DiskTrend {
 
     /** Returns the hours until bytes or inodes run out at the current rate, or empty if the disk is not filling. */
     public OptionalDouble hoursUntilFull() {
-        double hours = Math.min(hours(Usage::freeBytes), hours(Usage::freeInodes));
+        double hours = Math.min(hoursUntilExhausted(DiskUsage::freeBytes), hoursUntilExhausted(DiskUsage::freeInodes));
         return hours <= MAX_HOURS ? OptionalDouble.of(hours) : OptionalDouble.empty();
     }
 
     /**
      * Returns whether usage has stayed above the limit for several minutes.
      *
-     * @param limit the limit, in percent
+     * @param limitPercent the limit, in percent
      */
-    public boolean staysAbove(double limit) {
-        return samples.size() >= FULL_SAMPLES
-                && samples.subList(samples.size() - FULL_SAMPLES, samples.size()).stream()
-                        .allMatch(sample -> sample.usage().fullest() > limit);
+    public boolean staysAbove(double limitPercent) {
+        return samples.size() >= STAYS_FULL_SAMPLES
+                && samples.subList(samples.size() - STAYS_FULL_SAMPLES, samples.size()).stream()
+                        .allMatch(sample -> sample.usage().maxUsedPercent() > limitPercent);
     }
 
     /**
      * Returns the hours until a resource runs out, or infinity without a trend. There is a trend only if the free
      * amount fell in each third of the period, so that one large copy does not count.
      */
-    private double hours(ToLongFunction<Usage> free) {
-        int last = samples.size() - 1;
-        if (last + 1 < MIN_SAMPLES) {
+    private double hoursUntilExhausted(ToLongFunction<DiskUsage> freeAmount) {
+        int lastIndex = samples.size() - 1;
+        if (lastIndex + 1 < MIN_SAMPLES) {
             return Double.POSITIVE_INFINITY;
         }
         // The free amount at the start, after one third, after two thirds, and now.
-        long[] left = new long[4];
-        for (int third = 0; third < left.length; third++) {
-            left[third] = free.applyAsLong(samples.get(last * third / 3).usage());
-            if (third > 0 && left[third] >= left[third - 1]) {
+        long[] free = new long[4];
+        for (int third = 0; third < free.length; third++) {
+            free[third] = freeAmount.applyAsLong(samples.get(lastIndex * third / 3).usage());
+            if (third > 0 && free[third] >= free[third - 1]) {
                 return Double.POSITIVE_INFINITY;
             }
         }
         Duration elapsed =
-                Duration.between(samples.getFirst().at(), samples.get(last).at());
+                Duration.between(samples.getFirst().at(), samples.get(lastIndex).at());
         // Divide the current free amount by the consumption per hour.
-        return left[3] * (elapsed.toMillis() / 3_600_000.0) / (left[0] - left[3]);
+        return free[3] * (elapsed.toMillis() / 3_600_000.0) / (free[0] - free[3]);
     }
 }

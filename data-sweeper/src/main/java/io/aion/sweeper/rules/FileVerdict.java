@@ -40,17 +40,17 @@ public enum FileVerdict {
     /** The entry is not a regular file, but a socket, for example. */
     OTHER(false, "no plain file");
 
-    private final boolean deletes;
+    private final boolean isDeletion;
     private final String reason;
 
-    FileVerdict(boolean deletes, String reason) {
-        this.deletes = deletes;
+    FileVerdict(boolean isDeletion, String reason) {
+        this.isDeletion = isDeletion;
         this.reason = reason;
     }
 
     /** Returns whether the file is deleted. */
-    public boolean deletes() {
-        return deletes;
+    public boolean isDeletion() {
+        return isDeletion;
     }
 
     /** Returns the reason, for display. */

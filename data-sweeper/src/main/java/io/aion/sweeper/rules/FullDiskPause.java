@@ -12,23 +12,23 @@ public final class FullDiskPause {
      * The rise in disk usage, in percentage points, that ends the pause. If any rise did, a disk on which nothing may
      * be deleted would be swept constantly.
      */
-    private static final double MAX_RISE = 1;
+    private static final double MAX_RISE_PERCENT = 1;
 
-    private Instant end = Instant.MIN;
-    private double usageBefore;
+    private Instant endsAt = Instant.MIN;
+    private double percentBefore;
 
     /**
      * Starts a pause.
      *
-     * @param usageBefore disk usage before the sweep, in percent
+     * @param percentBefore disk usage before the sweep, in percent
      */
-    public void begin(double usageBefore, Instant end) {
-        this.usageBefore = usageBefore;
-        this.end = end;
+    public void start(double percentBefore, Instant endsAt) {
+        this.percentBefore = percentBefore;
+        this.endsAt = endsAt;
     }
 
     /** Returns whether the disk may be swept again, given its current usage in percent. */
-    public boolean isOver(double used, Instant now) {
-        return !now.isBefore(end) || used > usageBefore + MAX_RISE;
+    public boolean isOver(double usedPercent, Instant now) {
+        return !now.isBefore(endsAt) || usedPercent > percentBefore + MAX_RISE_PERCENT;
     }
 }

@@ -12,39 +12,39 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the pattern as displayed; empty to match every name
  */
-public record NamePattern(String text, Predicate<String> names) {
+public record NamePattern(String text, Predicate<String> matcher) {
 
     /** Matches every name. */
     public static final NamePattern ALL = new NamePattern("", name -> true);
 
     /** Parses a glob, in which {@code *} matches any characters and {@code ?} matches one. */
     public static NamePattern of(String text) {
-        StringBuilder expression = new StringBuilder();
+        StringBuilder regex = new StringBuilder();
         UnicodeNames.composed(text)
                 .codePoints()
-                .forEach(c -> expression.append(
+                .forEach(c -> regex.append(
                         switch (c) {
                             case '*' -> ".*";
                             case '?' -> ".";
                             default -> Pattern.quote(Character.toString(c));
                         }));
         return new NamePattern(
-                text, Pattern.compile(expression.toString(), Pattern.DOTALL).asMatchPredicate());
+                text, Pattern.compile(regex.toString(), Pattern.DOTALL).asMatchPredicate());
     }
 
     /**
      * Returns a pattern for names that contain a text and have one of the suffixes.
      *
      * @param text empty for any name
-     * @param endings empty for any suffix
+     * @param suffixes empty for any suffix
      */
-    static NamePattern ofSuffixes(String text, List<String> endings) {
-        String part = UnicodeNames.composed(text);
-        List<String> ends = endings.stream().map(UnicodeNames::composed).toList();
-        String begin = part.isEmpty() ? "*" : "*" + part + "*";
+    static NamePattern ofSuffixes(String text, List<String> suffixes) {
+        String substring = UnicodeNames.composed(text);
+        List<String> composedSuffixes = suffixes.stream().map(UnicodeNames::composed).toList();
+        String glob = substring.isEmpty() ? "*" : "*" + substring + "*";
         return new NamePattern(
-                ends.isEmpty() ? begin : ends.stream().map(end -> begin + end).collect(Collectors.joining(", ")),
-                name -> name.contains(part) && (ends.isEmpty() || ends.stream().anyMatch(name::endsWith)));
+                composedSuffixes.isEmpty() ? glob : composedSuffixes.stream().map(suffix -> glob + suffix).collect(Collectors.joining(", ")),
+                name -> name.contains(substring) && (composedSuffixes.isEmpty() || composedSuffixes.stream().anyMatch(name::endsWith)));
     }
 
     /**
@@ -52,19 +52,19 @@ public record NamePattern(String text, Predicate<String> names) {
      *
      * @param extensions with or without the dot, such as {@code jpg} or {@code tar.gz}
      */
-    public static NamePattern names(List<String> names, List<String> extensions) {
-        Set<String> all = names.stream()
+    public static NamePattern ofNames(List<String> names, List<String> extensions) {
+        Set<String> fileNames = names.stream()
                 .map(name -> name.substring(name.lastIndexOf('/') + 1))
                 .map(UnicodeNames::composed)
                 .collect(Collectors.toSet());
-        List<String> ends = extensions.stream()
+        List<String> suffixes = extensions.stream()
                 .map(extension -> extension.startsWith(".") ? extension : "." + extension)
                 .map(UnicodeNames::composed)
                 .distinct()
                 .toList();
         return new NamePattern(
                 names.size() + " names, " + extensions,
-                name -> all.contains(name) || ends.stream().anyMatch(name::endsWith));
+                name -> fileNames.contains(name) || suffixes.stream().anyMatch(name::endsWith));
     }
 
     /** Returns whether every name matches, so that callers can skip the test. */
@@ -74,7 +74,7 @@ public record NamePattern(String text, Predicate<String> names) {
 
     /** Returns whether the file name matches. */
     public boolean matches(String name) {
-        return matchesAll() || names.test(UnicodeNames.composed(name));
+        return matchesAll() || matcher.test(UnicodeNames.composed(name));
     }
 
     @Override

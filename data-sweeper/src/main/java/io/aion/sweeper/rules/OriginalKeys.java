@@ -35,15 +35,15 @@ import java.util.stream.Stream;
  */
 final class OriginalKeys {
 
-    private static final String TARGETS = "sweepTargets";
-    private static final String IGNORED = "ignoreMicroservices";
-    private static final String SETTINGS = "sweepSettings";
+    private static final String TARGETS_KEY = "sweepTargets";
+    private static final String EXCLUSIONS_KEY = "ignoreMicroservices";
+    private static final String SCHEDULE_KEY = "sweepSettings";
     /** Accepts both aion-core's misspelling and the correct spelling. */
     private static final List<String> SUFFIX_KEYS = List.of("fileExtention", "fileExtension");
 
     private static final int MAX_ITEMS = 100;
     private static final long MAX_MILLIS = Duration.ofDays(36_500).toMillis();
-    private static final long CHECK_INTERVAL = 600_000;
+    private static final long DEFAULT_INTERVAL_MILLIS = 600_000;
     private static final LocalTime MIDNIGHT = LocalTime.MIDNIGHT;
 
     // The formats of the values. A text has a regular expression, a maximum length, a description and an example.
@@ -53,7 +53,7 @@ final class OriginalKeys {
     private static final Text MICROSERVICE =
             new Text(TextRule.of("[^/\\u0000][^\\u0000]*", 255, "the name of a microservice", "camera")
                     .withReason(text -> text.startsWith("/") ? "begins with '/', but is not a path" : ""));
-    private static final Text TIME = new Text(TextRule.of(
+    private static final Text TIME_OF_DAY = new Text(TextRule.of(
             "([01]?[0-9]|2[0-3]):[0-5]?[0-9]:[0-5]?[0-9]",
             8,
             "a time of day in hours, minutes and seconds",
@@ -61,20 +61,20 @@ final class OriginalKeys {
 
     // The groups of keys. Their last argument makes an unknown key an error.
     private static final Group TARGET = new Group(
-            "an entry of " + TARGETS,
+            "an entry of " + TARGETS_KEY,
             List.of(
                     Key.required("name", NAME, "add a name for these files, such as image"),
-                    endings(SUFFIX_KEYS.getFirst()),
-                    endings(SUFFIX_KEYS.getLast()),
+                    suffixes(SUFFIX_KEYS.getFirst()),
+                    suffixes(SUFFIX_KEYS.getLast()),
                     Key.required("interval", milliseconds(0), "add the age in milliseconds at which these files go")),
             true);
 
-    private static final Group EXCEPTION = new Group(
-            "an entry of " + IGNORED,
+    private static final Group EXCLUSION = new Group(
+            "an entry of " + EXCLUSIONS_KEY,
             List.of(
                     Key.of("microservice", MICROSERVICE, "all", "whose files stay", "name", "service"),
-                    endings(SUFFIX_KEYS.getFirst()),
-                    endings(SUFFIX_KEYS.getLast()),
+                    suffixes(SUFFIX_KEYS.getFirst()),
+                    suffixes(SUFFIX_KEYS.getLast()),
                     Key.of(
                             "fileName",
                             new ListOf(SUFFIX, MAX_ITEMS, "['a.jpg']"),
@@ -84,16 +84,16 @@ final class OriginalKeys {
             true);
 
     private static final Group SCHEDULE = new Group(
-            SETTINGS,
+            SCHEDULE_KEY,
             List.of(
                     Key.of("sweepStartType", new Choice(List.of("alarm", "interval")), "alarm", "what starts a sweep"),
                     Key.of("sweepCheckInterval", milliseconds(1), "600000", "pause between two sweeps"),
-                    Key.of("sweepCheckAlarm", TIME, "00:00:00", "time of day of the sweep")),
+                    Key.of("sweepCheckAlarm", TIME_OF_DAY, "00:00:00", "time of day of the sweep")),
             true);
 
     private static final ListOf SCHEDULE_LIST =
             new ListOf(SCHEDULE, 1, "- {sweepStartType: alarm, sweepCheckAlarm: '02:30:00'}");
-    private static final Pattern SETTINGS_KEY = Pattern.compile("(?m)^[^#\\n]*\\b" + SETTINGS + "[\"']?\\s*:");
+    private static final Pattern SCHEDULE_KEY_LINE = Pattern.compile("(?m)^[^#\\n]*\\b" + SCHEDULE_KEY + "[\"']?\\s*:");
 
     private OriginalKeys() {}
 
@@ -101,7 +101,7 @@ final class OriginalKeys {
         return new WholeNumber(min, MAX_MILLIS, "it is in milliseconds", 1);
     }
 
-    private static Key endings(String name) {
+    private static Key suffixes(String name) {
         return Key.of(
                 name,
                 new ListOf(SUFFIX, MAX_ITEMS, "[jpg, png]"),
@@ -114,11 +114,11 @@ final class OriginalKeys {
      * Returns the shape that {@code sweepSettings} has in this file: a list or a mapping. aion-core reads a list with
      * one entry, but its manual shows a mapping.
      */
-    static Shape settings(byte[] content) {
+    static Shape detectScheduleShape(byte[] content) {
         String text = new String(TextEncoding.toUtf8(content), StandardCharsets.UTF_8);
-        Matcher key = SETTINGS_KEY.matcher(text);
+        Matcher key = SCHEDULE_KEY_LINE.matcher(text);
         // The value is a list if its first line, without comments, starts with '-' or '['.
-        boolean list = key.find()
+        boolean isList = key.find()
                 && text.substring(key.end())
                         .lines()
                         .map(line -> line.replaceFirst("(^|\\s)#.*", "").strip())
@@ -126,31 +126,31 @@ final class OriginalKeys {
                         .findFirst()
                         .filter(line -> line.startsWith("-") || line.startsWith("["))
                         .isPresent();
-        return list ? SCHEDULE_LIST : SCHEDULE;
+        return isList ? SCHEDULE_LIST : SCHEDULE;
     }
 
     /**
      * Returns the definitions of the top-level keys.
      *
-     * @param settings the shape of {@code sweepSettings} in this file
+     * @param scheduleShape the shape of {@code sweepSettings} in this file
      */
-    static List<Key> keys(Shape settings) {
+    static List<Key> keys(Shape scheduleShape) {
         return List.of(
                 Key.of(
-                        TARGETS,
+                        TARGETS_KEY,
                         new ListOf(TARGET, MAX_ITEMS, "- {name: image, fileExtention: [jpg], interval: 600000}"),
                         "none",
                         "which files go at which age"),
                 Key.of(
-                        IGNORED,
-                        new ListOf(EXCEPTION, MAX_ITEMS, "- {microservice: camera, fileExtention: [jpg]}"),
+                        EXCLUSIONS_KEY,
+                        new ListOf(EXCLUSION, MAX_ITEMS, "- {microservice: camera, fileExtention: [jpg]}"),
                         "none",
                         "which files stay"),
-                Key.of(SETTINGS, settings, "each day at midnight", "when files are swept"));
+                Key.of(SCHEDULE_KEY, scheduleShape, "each day at midnight", "when files are swept"));
     }
 
     static void check(Fields file, Faults faults) {
-        List<Fields> targets = FieldValues.groups(file, TARGETS);
+        List<Fields> targets = FieldValues.groups(file, TARGETS_KEY);
         if (!targets.isEmpty() && !FieldValues.has(file, "database") && !file.bad().contains("database")) {
             faults.warning(
                     targets.getFirst().at(),
@@ -158,78 +158,78 @@ final class OriginalKeys {
                     "add 'database' with what the original had in MYSQL_*; if no table names files, write these targets as 'rules'");
         }
         for (Fields target : targets) {
-            if (endings(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.bad()::contains)) {
+            if (suffixes(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.bad()::contains)) {
                 faults.error(target.at(), "the entry does not say which files it is for", "add fileExtention: [jpg]");
             }
         }
     }
 
     /** Converts {@code ignoreMicroservices} to rules that protect files from all other rules. */
-    static List<SweepRule> exceptions(Fields file) {
-        return FieldValues.groups(file, IGNORED).stream()
-                .flatMap(OriginalKeys::exception)
+    static List<SweepRule> exclusionRules(Fields file) {
+        return FieldValues.groups(file, EXCLUSIONS_KEY).stream()
+                .flatMap(OriginalKeys::toExclusionRules)
                 .toList();
     }
 
-    private static Stream<SweepRule> exception(Fields exception) {
-        List<String> ends = new ArrayList<>(endings(exception));
-        ends.addAll(list(exception, "fileName"));
+    private static Stream<SweepRule> toExclusionRules(Fields exception) {
+        List<String> fileSuffixes = new ArrayList<>(suffixes(exception));
+        fileSuffixes.addAll(list(exception, "fileName"));
         String service = text(exception, "microservice").orElse("");
-        String name = "line " + exception.at().line() + ": " + IGNORED + (service.isEmpty() ? "" : " " + service);
-        NamePattern names = NamePattern.ofSuffixes("", ends);
+        String ruleName = "line " + exception.at().line() + ": " + EXCLUSIONS_KEY + (service.isEmpty() ? "" : " " + service);
+        NamePattern pattern = NamePattern.ofSuffixes("", fileSuffixes);
         if (service.isEmpty()) {
-            return Stream.of(SweepRule.protects(name, new RuleScope.Folder(RuleScope.DATA), names));
+            return Stream.of(SweepRule.protects(ruleName, new RuleScope.Folder(RuleScope.DATA), pattern));
         }
         // aion-core matches the value of 'microservice' anywhere in a file's path. The first rule covers a match within
         // the folder's path, and the second a match that ends in the file name.
-        int inName = service.lastIndexOf('/') + 1;
+        int fileNameStart = service.lastIndexOf('/') + 1;
         return Stream.of(
-                SweepRule.protects(name, new RuleScope.PathContains(service), names),
+                SweepRule.protects(ruleName, new RuleScope.PathContains(service), pattern),
                 SweepRule.protects(
-                        name,
-                        new RuleScope.PathContains(service.substring(0, inName)),
-                        NamePattern.ofSuffixes(service.substring(inName), ends)));
+                        ruleName,
+                        new RuleScope.PathContains(service.substring(0, fileNameStart)),
+                        NamePattern.ofSuffixes(service.substring(fileNameStart), fileSuffixes)));
     }
 
     /** Converts {@code sweepTargets} to deletion rules. */
-    static List<SweepRule> targets(Fields file, Duration grace) {
+    static List<SweepRule> targetRules(Fields file, Duration minAge) {
         SweepSchedule schedule = schedule(file);
-        return FieldValues.groups(file, TARGETS).stream()
+        return FieldValues.groups(file, TARGETS_KEY).stream()
                 .map(target -> new SweepRule(
                         "line " + target.at().line() + ": "
                                 + text(target, "name").orElse(""),
                         new RuleScope.Folder(RuleScope.DATA),
-                        NamePattern.ofSuffixes("", endings(target)),
+                        NamePattern.ofSuffixes("", suffixes(target)),
                         // A target has only an age limit. It is never a dry run, and has no whenFull.
-                        new SweepRule.Limits(integer(target, "interval", 0), SweepRule.NONE, SweepRule.NONE, 0, false),
-                        grace,
+                        new SweepRule.Limits(integer(target, "interval", 0), SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 0, false),
+                        minAge,
                         false,
                         schedule,
                         false))
                 .toList();
     }
 
-    private static List<String> endings(Fields fields) {
+    private static List<String> suffixes(Fields fields) {
         return SUFFIX_KEYS.stream().flatMap(key -> list(fields, key).stream()).toList();
     }
 
     private static SweepSchedule schedule(Fields file) {
-        List<Fields> settings = FieldValues.groups(file, SETTINGS);
+        List<Fields> settings = FieldValues.groups(file, SCHEDULE_KEY);
         if (settings.isEmpty()) {
             return new SweepSchedule.Daily(MIDNIGHT);
         }
-        Fields when = settings.getFirst();
-        boolean hasInterval = FieldValues.has(when, "sweepCheckInterval") && !FieldValues.has(when, "sweepCheckAlarm");
-        if (text(when, "sweepStartType")
+        Fields fields = settings.getFirst();
+        boolean hasInterval = FieldValues.has(fields, "sweepCheckInterval") && !FieldValues.has(fields, "sweepCheckAlarm");
+        if (text(fields, "sweepStartType")
                 .orElse(hasInterval ? "interval" : "alarm")
                 .equals("interval")) {
-            return new SweepSchedule.Every(Duration.ofMillis(integer(when, "sweepCheckInterval", CHECK_INTERVAL)));
+            return new SweepSchedule.FixedDelay(Duration.ofMillis(integer(fields, "sweepCheckInterval", DEFAULT_INTERVAL_MILLIS)));
         }
         return new SweepSchedule.Daily(
-                text(when, "sweepCheckAlarm").map(OriginalKeys::time).orElse(MIDNIGHT));
+                text(fields, "sweepCheckAlarm").map(OriginalKeys::parseTime).orElse(MIDNIGHT));
     }
 
-    private static LocalTime time(String text) {
+    private static LocalTime parseTime(String text) {
         String[] parts = text.split(":");
         return LocalTime.of(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2]));
     }

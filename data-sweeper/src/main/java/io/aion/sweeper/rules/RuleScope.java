@@ -13,10 +13,10 @@ public sealed interface RuleScope {
     boolean covers(String folder);
 
     /** Returns whether files in subfolders may be in scope. */
-    boolean leadsTo(String folder);
+    boolean mayCoverSubfolders(String folder);
 
     /** Returns whether the scope is a microservice or a folder in {@code Data}, rather than all of {@code Data}. */
-    default boolean specific() {
+    default boolean isSpecific() {
         return !covers(DATA);
     }
 
@@ -29,12 +29,12 @@ public sealed interface RuleScope {
 
         @Override
         public boolean covers(String folder) {
-            return within(folder, path);
+            return isWithin(folder, path);
         }
 
         @Override
-        public boolean leadsTo(String folder) {
-            return covers(folder) || within(path, folder);
+        public boolean mayCoverSubfolders(String folder) {
+            return covers(folder) || isWithin(path, folder);
         }
     }
 
@@ -42,17 +42,17 @@ public sealed interface RuleScope {
     record Service(String name) implements RuleScope {
         @Override
         public boolean covers(String folder) {
-            int from = DATA.length() + 1;
-            if (!folder.startsWith(name + "_", from) || !within(folder, DATA)) {
+            int nameStart = DATA.length() + 1;
+            if (!folder.startsWith(name + "_", nameStart) || !isWithin(folder, DATA)) {
                 return false;
             }
-            int digits = from + name.length() + 1;
-            int end = folder.indexOf('/', digits) < 0 ? folder.length() : folder.indexOf('/', digits);
-            return end > digits && folder.substring(digits, end).chars().allMatch(c -> c >= '0' && c <= '9');
+            int numberStart = nameStart + name.length() + 1;
+            int numberEnd = folder.indexOf('/', numberStart) < 0 ? folder.length() : folder.indexOf('/', numberStart);
+            return numberEnd > numberStart && folder.substring(numberStart, numberEnd).chars().allMatch(c -> c >= '0' && c <= '9');
         }
 
         @Override
-        public boolean leadsTo(String folder) {
+        public boolean mayCoverSubfolders(String folder) {
             return folder.equals(DATA) || covers(folder);
         }
     }
@@ -66,12 +66,12 @@ public sealed interface RuleScope {
 
         @Override
         public boolean covers(String folder) {
-            return within(folder, DATA) && (folder + "/").contains(text);
+            return isWithin(folder, DATA) && (folder + "/").contains(text);
         }
 
         @Override
-        public boolean leadsTo(String folder) {
-            return within(folder, DATA);
+        public boolean mayCoverSubfolders(String folder) {
+            return isWithin(folder, DATA);
         }
     }
 
@@ -88,12 +88,12 @@ public sealed interface RuleScope {
         }
 
         @Override
-        public boolean leadsTo(String folder) {
-            return within(path, folder);
+        public boolean mayCoverSubfolders(String folder) {
+            return isWithin(path, folder);
         }
     }
 
-    private static boolean within(String folder, String parent) {
+    private static boolean isWithin(String folder, String parent) {
         return folder.startsWith(parent)
                 && (folder.length() == parent.length() || folder.charAt(parent.length()) == '/');
     }

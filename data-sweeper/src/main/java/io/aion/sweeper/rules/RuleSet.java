@@ -22,21 +22,21 @@ public final class RuleSet {
     public static final String STATE_DIR = RuleScope.DATA + "/.sweeper";
 
     /** The folder with the runtime state and the output of instances. */
-    public static final String RUN = "run";
+    public static final String RUN_DIR = "run";
 
     /** The subfolder of an instance that holds its payload files. */
-    public static final String PAYLOAD = "payload";
+    public static final String PAYLOAD_DIR = "payload";
     /** The subfolders that a microservice needs after a crash: in-flight markers, handler state and dead letters. */
-    private static final Set<String> NEEDED = Set.of(".in-hand", ".state", "dead");
+    private static final Set<String> NEEDED_SUBFOLDERS = Set.of(".in-hand", ".state", "dead");
 
     /** The subfolder of an instance for files from other devices, with one folder per kanban. */
-    public static final String RECEIVED = "received";
+    public static final String RECEIVED_DIR = "received";
     /** The name of a per-kanban folder. Folders with other names belong to the microservice. */
-    private static final Pattern KANBAN_FOLDER = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final Pattern KANBAN_FOLDER_NAME = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     /** The minimum age for deleting received files. A microservice may still use a file after handling its kanban. */
     private static final Duration RECEIVED_MIN_AGE = Duration.ofDays(1);
 
-    private static final Pattern ROTATED = Pattern.compile("output\\.log\\.[0-9]+");
+    private static final Pattern ROTATED_LOG_NAME = Pattern.compile("output\\.log\\.[0-9]+");
 
     private final List<SweepRule> rules;
     /**
@@ -48,32 +48,32 @@ public final class RuleSet {
     /**
      * The rules that apply to one folder.
      *
-     * @param rules indexes of the rules that may match its files, in order
-     * @param below indexes of the rules that may match files in its subfolders
-     * @param needed whether the folder is AION's own, so that its files are needed unless one of these rules matches
+     * @param fileRules indexes of the rules that may match its files, in order
+     * @param subfolderRules indexes of the rules that may match files in its subfolders
+     * @param isNeededByAion whether the folder is AION's own, so that its files are needed unless one of these rules matches
      *     them
      */
-    public record FolderRules(List<Integer> rules, List<Integer> below, boolean needed) {
-        private static final FolderRules NEEDED = new FolderRules(List.of(), List.of(), true);
+    public record FolderRules(List<Integer> fileRules, List<Integer> subfolderRules, boolean isNeededByAion) {
+        private static final FolderRules NEEDED_BY_AION = new FolderRules(List.of(), List.of(), true);
     }
 
     /**
      * Combines the user's rules with the built-in ones.
      *
      * @param userRules the user's rules
-     * @param payloadKeep age below which a kanban may still need a payload file
-     * @param grace age below which a file may still be incomplete
+     * @param payloadMinAge age below which a kanban may still need a payload file
+     * @param minAge age below which a file may still be incomplete
      */
-    public RuleSet(List<SweepRule> userRules, Duration payloadKeep, Duration grace) {
+    public RuleSet(List<SweepRule> userRules, Duration payloadMinAge, Duration minAge) {
         rules = new ArrayList<>(userRules);
         firstBuiltIn = userRules.size();
-        rules.add(builtIn("payload files", RuleScope.DATA, NamePattern.ALL, payloadKeep));
-        rules.add(builtIn("old output", RUN, new NamePattern("output.log.N", ROTATED.asMatchPredicate()), grace));
-        rules.add(builtIn("received files", RuleScope.DATA, NamePattern.ALL, RECEIVED_MIN_AGE));
+        rules.add(builtInRule("payload files", RuleScope.DATA, NamePattern.ALL, payloadMinAge));
+        rules.add(builtInRule("old output", RUN_DIR, new NamePattern("output.log.N", ROTATED_LOG_NAME.asMatchPredicate()), minAge));
+        rules.add(builtInRule("received files", RuleScope.DATA, NamePattern.ALL, RECEIVED_MIN_AGE));
     }
 
     /** Creates a rule that deletes files only when the disk is full. */
-    private static SweepRule builtIn(String name, String folder, NamePattern pattern, Duration minAge) {
+    private static SweepRule builtInRule(String name, String folder, NamePattern pattern, Duration minAge) {
         return new SweepRule(
                 name,
                 new RuleScope.Folder(folder),
@@ -81,7 +81,7 @@ public final class RuleSet {
                 SweepRule.Limits.UNLIMITED,
                 minAge,
                 true,
-                new SweepSchedule.Every(Duration.ofDays(1)),
+                new SweepSchedule.FixedDelay(Duration.ofDays(1)),
                 false);
     }
 
@@ -89,27 +89,27 @@ public final class RuleSet {
      * Returns a rule set that deletes all files in one folder.
      *
      * @param recursive whether to include subfolders
-     * @param except names of the files to keep
+     * @param excluded names of the files to keep
      * @param userRules the user's rules. Only those that {@linkplain SweepRule#protects protect} files are included
-     * @param payloadKeep age below which a kanban may still need a payload file
-     * @param grace age below which a file may still be incomplete
+     * @param payloadMinAge age below which a kanban may still need a payload file
+     * @param minAge age below which a file may still be incomplete
      */
-    public static RuleSet emptying(
+    public static RuleSet forEmptyingFolder(
             String folder,
             boolean recursive,
-            NamePattern except,
+            NamePattern excluded,
             List<SweepRule> userRules,
-            Duration payloadKeep,
-            Duration grace) {
+            Duration payloadMinAge,
+            Duration minAge) {
         RuleScope scope = recursive ? new RuleScope.Folder(folder) : new RuleScope.SingleFolder(folder);
         // A maximum age of 0 deletes every file that has reached the minimum age.
-        SweepRule.Limits keepNothing = new SweepRule.Limits(0, SweepRule.NONE, SweepRule.NONE, 0, false);
-        SweepSchedule once = new SweepSchedule.Every(Duration.ZERO);
+        SweepRule.Limits keepNothing = new SweepRule.Limits(0, SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 0, false);
+        SweepSchedule once = new SweepSchedule.FixedDelay(Duration.ZERO);
         List<SweepRule> rules =
                 new ArrayList<>(userRules.stream().filter(SweepRule::protects).toList());
-        rules.add(SweepRule.protects("exceptions", scope, except));
-        rules.add(new SweepRule(folder, scope, NamePattern.ALL, keepNothing, grace, false, once, false));
-        return new RuleSet(rules, payloadKeep, grace);
+        rules.add(SweepRule.protects("exceptions", scope, excluded));
+        rules.add(new SweepRule(folder, scope, NamePattern.ALL, keepNothing, minAge, false, once, false));
+        return new RuleSet(rules, payloadMinAge, minAge);
     }
 
     /** Returns all rules. Other methods refer to them by index. */
@@ -123,11 +123,11 @@ public final class RuleSet {
     }
 
     /** Returns whether AION needs the files in this folder of {@code Data}, so that no rule may delete them. */
-    public static boolean needed(String folder) {
+    public static boolean isNeededByAion(String folder) {
         String[] parts = folder.split("/", 4);
         // If 'received' is on another disk, files from other devices are first written to received/.in-hand.
-        boolean arriving = parts.length > 3 && parts[2].equals(RECEIVED) && (parts[3] + "/").startsWith(".in-hand/");
-        return folder.equals(STATE_DIR) || arriving || (parts.length > 2 && NEEDED.contains(parts[2]));
+        boolean isBeingReceived = parts.length > 3 && parts[2].equals(RECEIVED_DIR) && (parts[3] + "/").startsWith(".in-hand/");
+        return folder.equals(STATE_DIR) || isBeingReceived || (parts.length > 2 && NEEDED_SUBFOLDERS.contains(parts[2]));
     }
 
     /**
@@ -137,31 +137,31 @@ public final class RuleSet {
     public FolderRules rulesFor(String folder) {
         String[] parts = folder.split("/", 4);
         // In run/INSTANCE, only the rotated output logs may be deleted.
-        if (parts[0].equals(RUN)) {
-            List<Integer> output = List.of(firstBuiltIn + 1);
+        if (parts[0].equals(RUN_DIR)) {
+            List<Integer> outputLogRule = List.of(firstBuiltIn + 1);
             return new FolderRules(
-                    parts.length == 2 ? output : List.of(), parts.length == 1 ? output : List.of(), true);
+                    parts.length == 2 ? outputLogRule : List.of(), parts.length == 1 ? outputLogRule : List.of(), true);
         }
-        if (needed(folder)) {
-            return FolderRules.NEEDED;
+        if (isNeededByAion(folder)) {
+            return FolderRules.NEEDED_BY_AION;
         }
-        if (parts.length > 2 && parts[2].equals(PAYLOAD)) {
+        if (parts.length > 2 && parts[2].equals(PAYLOAD_DIR)) {
             return new FolderRules(parts.length == 3 ? List.of(firstBuiltIn) : List.of(), List.of(), false);
         }
         String composed = UnicodeNames.composed(folder);
-        List<Integer> here = new ArrayList<>(userRules(rule -> rule.place().covers(composed)));
-        List<Integer> below = new ArrayList<>(userRules(rule -> rule.place().leadsTo(composed)));
+        List<Integer> fileRules = new ArrayList<>(userRules(rule -> rule.scope().covers(composed)));
+        List<Integer> subfolderRules = new ArrayList<>(userRules(rule -> rule.scope().mayCoverSubfolders(composed)));
         if (isKanbanFolder(folder)) {
-            here.add(firstBuiltIn + 2);
-            below.add(firstBuiltIn + 2);
+            fileRules.add(firstBuiltIn + 2);
+            subfolderRules.add(firstBuiltIn + 2);
         } else if (parts.length < 3) {
             // Data and Data/INSTANCE have both payload files and received files below them.
-            below.add(firstBuiltIn);
-            below.add(firstBuiltIn + 2);
-        } else if (parts.length == 3 && parts[2].equals(RECEIVED)) {
-            below.add(firstBuiltIn + 2);
+            subfolderRules.add(firstBuiltIn);
+            subfolderRules.add(firstBuiltIn + 2);
+        } else if (parts.length == 3 && parts[2].equals(RECEIVED_DIR)) {
+            subfolderRules.add(firstBuiltIn + 2);
         }
-        return new FolderRules(here, below, false);
+        return new FolderRules(fileRules, subfolderRules, false);
     }
 
     /**
@@ -172,8 +172,8 @@ public final class RuleSet {
         String[] parts = folder.split("/", 5);
         return parts.length > 3
                 && parts[0].equals(RuleScope.DATA)
-                && parts[2].equals(RECEIVED)
-                && KANBAN_FOLDER.matcher(parts[3]).matches();
+                && parts[2].equals(RECEIVED_DIR)
+                && KANBAN_FOLDER_NAME.matcher(parts[3]).matches();
     }
 
     /**
@@ -188,10 +188,10 @@ public final class RuleSet {
      * Returns the subfolders of {@code Data/INSTANCE} to which the given rules apply, or an empty list for all
      * subfolders. The caller never passes the rule for output logs, because that rule applies only in {@code run}.
      */
-    public List<String> subfoldersFor(List<Integer> due) {
-        return due.stream().allMatch(rule -> rule >= firstBuiltIn)
-                ? due.stream()
-                        .map(rule -> rule == firstBuiltIn ? PAYLOAD : RECEIVED)
+    public List<String> subfoldersFor(List<Integer> ruleIndexes) {
+        return ruleIndexes.stream().allMatch(rule -> rule >= firstBuiltIn)
+                ? ruleIndexes.stream()
+                        .map(rule -> rule == firstBuiltIn ? PAYLOAD_DIR : RECEIVED_DIR)
                         .toList()
                 : List.of();
     }

@@ -45,9 +45,9 @@ public final class RulesFile {
                     "Data(/(?!\\.\\.?(/|$))[^/\\u0000]+)*/?", 1_024, "a folder in Data", "Data/camera_1/video")
             .withReason(text -> text.startsWith("/") ? "begins with '/', but it is a folder below AION_HOME" : "");
 
-    private static final TextRule SERVICE =
+    private static final TextRule SERVICE_NAME =
             TextRule.of("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", 59, "the name of a microservice", "camera");
-    private static final TextRule PATTERN = TextRule.of("[^/\\u0000]+", 255, "a pattern for names of files", "'*.jpg'")
+    private static final TextRule FILE_PATTERN = TextRule.of("[^/\\u0000]+", 255, "a pattern for names of files", "'*.jpg'")
             .withReason(text -> text.contains("/") ? "has a '/': the folder belongs into the key 'folder'" : "");
 
     /** The keys that define when files are deleted. */
@@ -63,9 +63,9 @@ public final class RulesFile {
      */
     private static final List<String> NARROWING_KEYS = List.of("folder", "service", "pattern", "keepLast");
 
-    private static final Text TIME = new Text(TimeSpans.FORMAT);
+    private static final Text DURATION = new Text(TimeSpans.FORMAT);
 
-    private static final WholeNumber FILES = new WholeNumber(0, 1_000_000_000, "it is a number of files");
+    private static final WholeNumber FILE_COUNT = new WholeNumber(0, 1_000_000_000, "it is a number of files");
 
     /**
      * The keys of a rule. The arguments of {@code Key.of} are the name, format, default and description. Any further
@@ -76,28 +76,28 @@ public final class RulesFile {
             "a rule",
             List.of(
                     Key.of("folder", new Text(FOLDER), "Data", "folder with the files", "path", "dir", "directory"),
-                    Key.of("service", new Text(SERVICE), "none", "microservice that wrote them", "microservice"),
-                    Key.of("pattern", new Text(PATTERN), "all", "names of the files", "files", "name", "glob"),
-                    Key.of("olderThan", TIME, "none", "age at which a file goes", "maxAge", "age", "ttl"),
+                    Key.of("service", new Text(SERVICE_NAME), "none", "microservice that wrote them", "microservice"),
+                    Key.of("pattern", new Text(FILE_PATTERN), "all", "names of the files", "files", "name", "glob"),
+                    Key.of("olderThan", DURATION, "none", "age at which a file goes", "maxAge", "age", "ttl"),
                     Key.of(
                             "unusedFor",
-                            TIME,
+                            DURATION,
                             "none",
                             "time without use after which a file goes",
                             "notUsedFor",
                             "lastUsed"),
-                    Key.of("maxFiles", FILES, "none", "most files", "maxCount", "count"),
+                    Key.of("maxFiles", FILE_COUNT, "none", "most files", "maxCount", "count"),
                     Key.of("maxSize", new Text(Amounts.SIZE), "none", "most bytes of all files", "maxBytes", "size"),
-                    Key.of("keepLast", FILES, "0", "so many of the newest files always stay", "keep"),
+                    Key.of("keepLast", FILE_COUNT, "0", "so many of the newest files always stay", "keep"),
                     Key.of("whenFull", new Bool(), "no", "the oldest may go when the disk is full", "onFull"),
-                    Key.of("every", TIME, "10m", "pause between two sweeps", "schedule", "interval"),
+                    Key.of("every", DURATION, "10m", "pause between two sweeps", "schedule", "interval"),
                     Key.of("dryRun", new Bool(), "no", "nothing goes; the plan shows what would", "dry")),
             true);
 
     private static final Text HOST =
             new Text(TextRule.of("[A-Za-z0-9]([A-Za-z0-9.:-]*[A-Za-z0-9])?", 253, "a host", "192.168.0.20"));
-    private static final Text WORD = new Text(TextRule.of("[^\\u0000-\\u0020/?&#]+", 64, "a name", "factory"));
-    private static final Text SECRET = new Text(TextRule.of(
+    private static final Text IDENTIFIER = new Text(TextRule.of("[^\\u0000-\\u0020/?&#]+", 64, "a name", "factory"));
+    private static final Text SECRET_REFERENCE = new Text(TextRule.of(
                     "\\$\\{secret:[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}}",
                     120,
                     "the name of a secret",
@@ -109,16 +109,16 @@ public final class RulesFile {
             List.of(
                     Key.required("host", HOST, "add where the database is, such as 192.168.0.20"),
                     Key.of("port", new WholeNumber(1, 65_535, "it is a port"), "3306", "where it listens"),
-                    Key.required("name", WORD, "add the name of the database", "database", "schema"),
-                    Key.required("user", WORD, "add as whom AION asks", "username"),
+                    Key.required("name", IDENTIFIER, "add the name of the database", "database", "schema"),
+                    Key.required("user", IDENTIFIER, "add as whom AION asks", "username"),
                     Key.required(
                             "password",
-                            SECRET,
+                            SECRET_REFERENCE,
                             "add '${secret:factory}', and write the password to AION_HOME/secrets/factory"),
-                    Key.of("publicKey", SECRET, "none", "public RSA key of a MySQL server", "serverPublicKey")),
+                    Key.of("publicKey", SECRET_REFERENCE, "none", "public RSA key of a MySQL server", "serverPublicKey")),
             true);
 
-    private static Group schema(Shape settings) {
+    private static Group schema(Shape scheduleShape) {
         List<Key> keys = new ArrayList<>(List.of(
                 Key.of(
                         "rules",
@@ -132,7 +132,7 @@ public final class RulesFile {
                         "none",
                         "a MySQL or MariaDB with tables that name files to keep",
                         "mysql")));
-        keys.addAll(OriginalKeys.keys(settings));
+        keys.addAll(OriginalKeys.keys(scheduleShape));
         return new Group("the file", keys, true);
     }
 
@@ -144,32 +144,32 @@ public final class RulesFile {
      * @param rules the rules; empty if the file has an error
      * @param database the database whose tables list files to keep
      */
-    public record Parsed(Optional<List<SweepRule>> rules, Optional<Database> database, List<Fault> faults) {}
+    public record ParseResult(Optional<List<SweepRule>> rules, Optional<DatabaseSettings> database, List<Fault> faults) {}
 
     /**
      * Parses the file's content.
      *
-     * @param grace age below which no file is deleted
+     * @param minAge age below which no file is deleted
      */
-    public static Parsed parse(byte[] content, Duration grace) {
-        ConfigFileParser.Result answer = ConfigFileParser.parse(content, NAME, schema(OriginalKeys.settings(content)), RulesFile::check);
-        return new Parsed(
-                answer.fields().map(file -> rules(file, grace)),
-                answer.fields().flatMap(RulesFile::database),
-                answer.faults());
+    public static ParseResult parse(byte[] content, Duration minAge) {
+        ConfigFileParser.Result result = ConfigFileParser.parse(content, NAME, schema(OriginalKeys.detectScheduleShape(content)), RulesFile::check);
+        return new ParseResult(
+                result.fields().map(file -> parseRules(file, minAge)),
+                result.fields().flatMap(RulesFile::parseDatabase),
+                result.faults());
     }
 
-    private static List<SweepRule> rules(Fields file, Duration grace) {
-        List<SweepRule> rules = new ArrayList<>(OriginalKeys.exceptions(file));
-        groups(file, "rules").forEach(fields -> rules.add(rule(fields, grace)));
-        rules.addAll(OriginalKeys.targets(file, grace));
+    private static List<SweepRule> parseRules(Fields file, Duration minAge) {
+        List<SweepRule> rules = new ArrayList<>(OriginalKeys.exclusionRules(file));
+        groups(file, "rules").forEach(fields -> rules.add(parseRule(fields, minAge)));
+        rules.addAll(OriginalKeys.targetRules(file, minAge));
         return List.copyOf(rules);
     }
 
-    private static Optional<Database> database(Fields file) {
+    private static Optional<DatabaseSettings> parseDatabase(Fields file) {
         return groups(file, "database").stream()
                 .findFirst()
-                .map(fields -> new Database(
+                .map(fields -> new DatabaseSettings(
                         text(fields, "host").orElse(""),
                         (int) integer(fields, "port", 3_306),
                         text(fields, "name").orElse(""),
@@ -188,8 +188,8 @@ public final class RulesFile {
             // A key without a value is only a warning. Earlier releases accepted such keys, and an error would disable
             // the whole file, including its entries that protect data.
             rule.empty()
-                    .forEach((key, at) -> faults.warning(
-                            at,
+                    .forEach((key, position) -> faults.warning(
+                            position,
                             "'" + key + "' has no value"
                                     + (NARROWING_KEYS.contains(key) ? ", so this rule deletes nothing" : ""),
                             "write one, or remove it"));
@@ -217,38 +217,38 @@ public final class RulesFile {
         }
     }
 
-    private static SweepRule rule(Fields fields, Duration grace) {
+    private static SweepRule parseRule(Fields fields, Duration minAge) {
         String folder = text(fields, "folder").orElse(RuleScope.DATA);
         Optional<String> service = text(fields, "service");
         RuleScope scope = service.<RuleScope>map(RuleScope.Service::new)
                 .orElseGet(() -> new RuleScope.Folder(folder.replaceFirst("/$", "")));
         NamePattern pattern = text(fields, "pattern").map(NamePattern::of).orElse(NamePattern.ALL);
-        String where = service.map(name -> "service " + name).orElse(folder);
+        String scopeLabel = service.map(name -> "service " + name).orElse(folder);
         // AION does not record the uses of a file during a grace period after its write. Add that period to the limit,
         // so that no file is deleted too early.
-        long unusedFor = amount(fields, "unusedFor", text -> millis(text) + SweepRule.USE_GRACE_MILLIS);
+        long unusedForMillis = parseLimit(fields, "unusedFor", text -> parseMillis(text) + SweepRule.USE_GRACE_MILLIS);
         return new SweepRule(
-                "line " + fields.at().line() + ": " + where + (pattern.matchesAll() ? "" : " " + pattern.text()),
+                "line " + fields.at().line() + ": " + scopeLabel + (pattern.matchesAll() ? "" : " " + pattern.text()),
                 scope,
                 pattern,
                 new SweepRule.Limits(
-                        has(fields, "unusedFor") ? unusedFor : amount(fields, "olderThan", RulesFile::millis),
-                        integer(fields, "maxFiles", SweepRule.NONE),
-                        amount(fields, "maxSize", Amounts::toBytes),
+                        has(fields, "unusedFor") ? unusedForMillis : parseLimit(fields, "olderThan", RulesFile::parseMillis),
+                        integer(fields, "maxFiles", SweepRule.NO_LIMIT),
+                        parseLimit(fields, "maxSize", Amounts::toBytes),
                         integer(fields, "keepLast", 0),
                         has(fields, "unusedFor")),
-                grace,
+                minAge,
                 flag(fields, "whenFull"),
-                new SweepSchedule.Every(
+                new SweepSchedule.FixedDelay(
                         text(fields, "every").map(TimeSpans::parse).orElse(DEFAULT_INTERVAL)),
                 flag(fields, "dryRun") || NARROWING_KEYS.stream().anyMatch(fields.empty()::containsKey));
     }
 
-    private static long millis(String time) {
+    private static long parseMillis(String time) {
         return TimeSpans.parse(time).toMillis();
     }
 
-    private static long amount(Fields fields, String key, ToLongFunction<String> read) {
-        return text(fields, key).map(read::applyAsLong).orElse(SweepRule.NONE);
+    private static long parseLimit(Fields fields, String key, ToLongFunction<String> parser) {
+        return text(fields, key).map(parser::applyAsLong).orElse(SweepRule.NO_LIMIT);
     }
 }

@@ -4,10 +4,10 @@ package io.aion.sweeper.rules;
 public record SpaceToFree(long bytes, long files) {
 
     /** The disk has enough free space. */
-    public static final SpaceToFree NOTHING = new SpaceToFree(0, 0);
+    public static final SpaceToFree NONE = new SpaceToFree(0, 0);
 
     /** Returns whether anything must be freed. */
-    public boolean any() {
+    public boolean isNeeded() {
         return bytes > 0 || files > 0;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A cutoff is a time that separates the oldest files from the rest. The first passes find the cutoffs for each
  * rule's count and size limits. If the disk is full, further passes find one more cutoff across all rules. Deleting the
- * files before that cutoff frees the missing space. A cutoff may take several passes, because its {@link Ranking} keeps
+ * files before that cutoff frees the missing space. A cutoff may take several passes, because its {@link CutoffFinder} keeps
  * only a histogram of the times, which each pass refines.
  *
  * <p>A file's age counts from its write or from its last use, depending on the rule. Callers pass that time in epoch
@@ -21,58 +21,58 @@ import org.jspecify.annotations.Nullable;
 public final class SweepDecision {
 
     /** The space that a small file occupies on most file systems. */
-    private static final long BLOCK = 4096;
+    private static final long BLOCK_BYTES = 4096;
 
-    private static final long IDLE = Duration.ofDays(1).toMillis();
+    private static final long FOLDER_IDLE_MILLIS = Duration.ofDays(1).toMillis();
 
-    private final List<RuleStatistics> rules = new ArrayList<>();
-    private final SpaceToFree need;
+    private final List<RuleState> ruleStates = new ArrayList<>();
+    private final SpaceToFree spaceToFree;
     private final SweepTime now;
-    private @Nullable Ranking diskRanking;
+    private @Nullable CutoffFinder diskCutoffFinder;
     private AgeCutoff diskCutoff = AgeCutoff.at(0);
     /** Counts the files that the rules' limits delete regardless of disk usage. */
     private long freedFiles;
 
     private long freedBytes;
     /** Whether the cutoffs of all rules are known. The cutoff for a full disk depends on them. */
-    private boolean ranked;
+    private boolean hasRuleCutoffs;
 
     /**
      * Starts a decision.
      *
-     * @param rules all rules; other methods refer to them by index
-     * @param due selects the rules that apply in this sweep
-     * @param need the space to free because the disk is full
+     * @param ruleStates all rules; other methods refer to them by index
+     * @param isDue selects the rules that apply in this sweep
+     * @param spaceToFree the space to free because the disk is full
      */
-    public SweepDecision(List<SweepRule> rules, IntPredicate due, SpaceToFree need, SweepTime now) {
-        for (int i = 0; i < rules.size(); i++) {
-            this.rules.add(new RuleStatistics(rules.get(i), due.test(i)));
+    public SweepDecision(List<SweepRule> ruleStates, IntPredicate isDue, SpaceToFree spaceToFree, SweepTime now) {
+        for (int i = 0; i < ruleStates.size(); i++) {
+            this.ruleStates.add(new RuleState(ruleStates.get(i), isDue.test(i)));
         }
-        this.need = need;
+        this.spaceToFree = spaceToFree;
         this.now = now;
-        this.diskRanking = need.any() ? new Ranking() : null;
-        this.ranked = this.rules.stream().noneMatch(RuleStatistics::needsPass);
+        this.diskCutoffFinder = spaceToFree.isNeeded() ? new CutoffFinder() : null;
+        this.hasRuleCutoffs = this.ruleStates.stream().noneMatch(RuleState::needsPass);
     }
 
     /** Returns whether another pass over the files is needed. */
     public boolean needsPass() {
-        return !ranked || (diskRanking != null && !diskRanking.isDone());
+        return !hasRuleCutoffs || (diskCutoffFinder != null && !diskCutoffFinder.isDone());
     }
 
     /**
      * Counts a file in the current pass.
      *
-     * @param builtIn see {@link #decide}
+     * @param builtInIndex see {@link #decide}
      */
-    public void count(int rule, int builtIn, long written, long bytes) {
-        RuleStatistics stats = rules.get(rule);
-        if (!ranked) {
-            stats.count(now.sortKey(written), bytes);
-        } else if (diskRanking != null) {
-            FileVerdict verdict = stats.decide(written, bytes);
-            if (mayFreeSpace(stats, verdict, rules.get(builtIn), written, bytes)) {
-                diskRanking.add(now.sortKey(written), roundUpToBlocks(bytes));
-            } else if (verdict.deletes() && !stats.rule.dryRun()) {
+    public void count(int ruleIndex, int builtInIndex, long ageStart, long bytes) {
+        RuleState state = ruleStates.get(ruleIndex);
+        if (!hasRuleCutoffs) {
+            state.count(now.sortKey(ageStart), bytes);
+        } else if (diskCutoffFinder != null) {
+            FileVerdict verdict = state.decide(ageStart, bytes);
+            if (isDeletableWhenFull(state, verdict, ruleStates.get(builtInIndex), ageStart, bytes)) {
+                diskCutoffFinder.add(now.sortKey(ageStart), roundUpToBlocks(bytes));
+            } else if (verdict.isDeletion() && !state.rule.dryRun()) {
                 freedFiles++;
                 freedBytes += roundUpToBlocks(bytes);
             }
@@ -81,46 +81,46 @@ public final class SweepDecision {
 
     /** Ends the current pass. */
     public void endPass() {
-        if (!ranked) {
-            rules.forEach(RuleStatistics::endPass);
-            ranked = rules.stream().noneMatch(RuleStatistics::needsPass);
-        } else if (diskRanking != null) {
-            diskRanking.narrow(new Ranking.Goal(
-                    Math.max(0, need.files() - freedFiles), Math.max(0, need.bytes() - freedBytes), Long.MAX_VALUE));
+        if (!hasRuleCutoffs) {
+            ruleStates.forEach(RuleState::endPass);
+            hasRuleCutoffs = ruleStates.stream().noneMatch(RuleState::needsPass);
+        } else if (diskCutoffFinder != null) {
+            diskCutoffFinder.endPass(new CutoffFinder.Goal(
+                    Math.max(0, spaceToFree.files() - freedFiles), Math.max(0, spaceToFree.bytes() - freedBytes), Long.MAX_VALUE));
             freedFiles = 0;
             freedBytes = 0;
-            diskCutoff = diskRanking.isDone() ? diskRanking.cutoff() : diskCutoff;
+            diskCutoff = diskCutoffFinder.isDone() ? diskCutoffFinder.cutoff() : diskCutoff;
         }
-        rules.forEach(RuleStatistics::resetCutoffs);
+        ruleStates.forEach(RuleState::resetCutoffs);
     }
 
     /** Returns whether its rule and age alone show that a file is kept. Otherwise, call {@link #decide}. */
-    public boolean surelyStays(int rule, long written) {
-        return rules.get(rule).surelyStays(written);
+    public boolean isCertainlyKept(int ruleIndex, long ageStart) {
+        return ruleStates.get(ruleIndex).isCertainlyKept(ageStart);
     }
 
     /** Returns whether a file with this timestamp exceeds the rule's maximum age. */
-    public boolean isExpired(int rule, long date) {
-        return now.isOlder(date, rules.get(rule).rule.limits().olderThan());
+    public boolean isExpired(int ruleIndex, long timestamp) {
+        return now.isOlder(timestamp, ruleStates.get(ruleIndex).rule.limits().maxAgeMillis());
     }
 
     /** Returns whether a folder has been unchanged long enough to count as unused. */
-    public boolean isIdle(long written) {
-        return !now.isYounger(written, IDLE);
+    public boolean isFolderIdle(long writtenAt) {
+        return !now.isYounger(writtenAt, FOLDER_IDLE_MILLIS);
     }
 
     /**
      * Returns the verdict for a file.
      *
-     * @param rule the first rule that matches the file
-     * @param builtIn the folder's built-in rule, which may delete the file on a full disk even if the matching rule
+     * @param ruleIndex the first rule that matches the file
+     * @param builtInIndex the folder's built-in rule, which may delete the file on a full disk even if the matching rule
      *     keeps it. Pass the matching rule again if there is no built-in rule
      */
-    public FileVerdict decide(int rule, int builtIn, long written, long bytes) {
-        RuleStatistics stats = rules.get(rule);
-        FileVerdict verdict = stats.decide(written, bytes);
-        return mayFreeSpace(stats, verdict, rules.get(builtIn), written, bytes)
-                        && diskCutoff.selects(now.sortKey(written), roundUpToBlocks(bytes))
+    public FileVerdict decide(int ruleIndex, int builtInIndex, long ageStart, long bytes) {
+        RuleState state = ruleStates.get(ruleIndex);
+        FileVerdict verdict = state.decide(ageStart, bytes);
+        return isDeletableWhenFull(state, verdict, ruleStates.get(builtInIndex), ageStart, bytes)
+                        && diskCutoff.trySelect(now.sortKey(ageStart), roundUpToBlocks(bytes))
                 ? FileVerdict.FULL
                 : verdict;
     }
@@ -130,108 +130,108 @@ public final class SweepDecision {
      * {@link FileVerdict#ROOM}. The built-in rule decides instead if the file is within the limits of its own rule, or
      * if that rule is a dry run. A file that {@code keepLast} protects always stays.
      */
-    private static boolean mayFreeSpace(
-            RuleStatistics stats, FileVerdict verdict, RuleStatistics builtIn, long written, long bytes) {
-        boolean stays = verdict == FileVerdict.WITHIN || (stats.rule.dryRun() && verdict != FileVerdict.LAST);
-        return stays
-                ? builtIn != stats && builtIn.decide(written, bytes) == FileVerdict.ROOM
+    private static boolean isDeletableWhenFull(
+            RuleState state, FileVerdict verdict, RuleState builtIn, long ageStart, long bytes) {
+        boolean defersToBuiltIn = verdict == FileVerdict.WITHIN || (state.rule.dryRun() && verdict != FileVerdict.LAST);
+        return defersToBuiltIn
+                ? builtIn != state && builtIn.decide(ageStart, bytes) == FileVerdict.ROOM
                 : verdict == FileVerdict.ROOM;
     }
 
     /** Rounds a size in bytes up to whole blocks. */
     private static long roundUpToBlocks(long bytes) {
-        return (bytes + BLOCK - 1) / BLOCK * BLOCK;
+        return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
     }
 
     /** A rule with the totals and cutoffs of its files. */
-    private final class RuleStatistics {
+    private final class RuleState {
         private final SweepRule rule;
-        private final boolean due;
-        private final long minAge;
+        private final boolean isDue;
+        private final long minAgeMillis;
         /** Finds the files that are older than the newest {@code keepLast}. Null if that is not needed. */
-        private final @Nullable Ranking keepRanking;
+        private final @Nullable CutoffFinder keepLastFinder;
         /** Finds the oldest files, which exceed {@code maxFiles} or {@code maxBytes}. Null if that is not needed. */
-        private final @Nullable Ranking limitRanking;
+        private final @Nullable CutoffFinder limitFinder;
 
-        private @Nullable AgeCutoff keepCutoff;
+        private @Nullable AgeCutoff keepLastCutoff;
         private @Nullable AgeCutoff limitCutoff;
-        private long files;
-        private long bytes;
+        private long fileCount;
+        private long totalBytes;
 
-        RuleStatistics(SweepRule rule, boolean due) {
+        RuleState(SweepRule rule, boolean isDue) {
             this.rule = rule;
-            this.due = due;
-            this.minAge = rule.youngest().toMillis();
-            boolean counts = due && (rule.limits().hasAny() || rule.whenFull());
-            keepRanking = counts && rule.limits().keepLast() > 0 ? new Ranking() : null;
-            limitRanking = due && rule.limits().needsRanking() ? new Ranking() : null;
+            this.isDue = isDue;
+            this.minAgeMillis = rule.minAge().toMillis();
+            boolean mayDelete = isDue && (rule.limits().hasAny() || rule.deletesWhenFull());
+            keepLastFinder = mayDelete && rule.limits().keepLast() > 0 ? new CutoffFinder() : null;
+            limitFinder = isDue && rule.limits().hasCountOrSizeLimit() ? new CutoffFinder() : null;
         }
 
         boolean needsPass() {
-            return (keepRanking != null && !keepRanking.isDone()) || (limitRanking != null && !limitRanking.isDone());
+            return (keepLastFinder != null && !keepLastFinder.isDone()) || (limitFinder != null && !limitFinder.isDone());
         }
 
-        void count(long order, long size) {
-            files++;
-            bytes += size;
-            if (keepRanking != null && !keepRanking.isDone()) {
-                keepRanking.add(order, size);
+        void count(long sortKey, long size) {
+            fileCount++;
+            totalBytes += size;
+            if (keepLastFinder != null && !keepLastFinder.isDone()) {
+                keepLastFinder.add(sortKey, size);
             }
-            if (limitRanking != null && !limitRanking.isDone()) {
-                limitRanking.add(order, size);
+            if (limitFinder != null && !limitFinder.isDone()) {
+                limitFinder.add(sortKey, size);
             }
         }
 
         void endPass() {
             SweepRule.Limits limits = rule.limits();
-            if (keepRanking != null && !keepRanking.isDone()) {
-                long old = Math.max(0, files - limits.keepLast());
-                keepRanking.narrow(new Ranking.Goal(old, 0, old));
+            if (keepLastFinder != null && !keepLastFinder.isDone()) {
+                long unprotectedCount = Math.max(0, fileCount - limits.keepLast());
+                keepLastFinder.endPass(new CutoffFinder.Goal(unprotectedCount, 0, unprotectedCount));
             }
-            if (limitRanking != null && !limitRanking.isDone()) {
-                limitRanking.narrow(new Ranking.Goal(
-                        Math.max(0, files - limits.maxFiles()),
-                        Math.max(0, bytes - limits.maxBytes()),
+            if (limitFinder != null && !limitFinder.isDone()) {
+                limitFinder.endPass(new CutoffFinder.Goal(
+                        Math.max(0, fileCount - limits.maxFiles()),
+                        Math.max(0, totalBytes - limits.maxBytes()),
                         Long.MAX_VALUE));
             }
-            files = 0;
-            bytes = 0;
+            fileCount = 0;
+            totalBytes = 0;
         }
 
         /** Takes fresh copies of the cutoffs before a pass, because a cutoff counts the files that it selects. */
         void resetCutoffs() {
-            keepCutoff = keepRanking != null && keepRanking.isDone()
-                    ? keepRanking.cutoff().copy()
+            keepLastCutoff = keepLastFinder != null && keepLastFinder.isDone()
+                    ? keepLastFinder.cutoff().copy()
                     : null;
-            limitCutoff = limitRanking != null && limitRanking.isDone()
-                    ? limitRanking.cutoff().copy()
+            limitCutoff = limitFinder != null && limitFinder.isDone()
+                    ? limitFinder.cutoff().copy()
                     : null;
         }
 
-        boolean surelyStays(long written) {
-            boolean byAge = keepRanking == null && limitRanking == null && !rule.whenFull();
-            return !due
-                    || now.isYounger(written, minAge)
-                    || (byAge && !now.isOlder(written, rule.limits().olderThan()));
+        boolean isCertainlyKept(long ageStart) {
+            boolean limitsOnlyAge = keepLastFinder == null && limitFinder == null && !rule.deletesWhenFull();
+            return !isDue
+                    || now.isYounger(ageStart, minAgeMillis)
+                    || (limitsOnlyAge && !now.isOlder(ageStart, rule.limits().maxAgeMillis()));
         }
 
-        FileVerdict decide(long written, long size) {
-            if (now.isYounger(written, minAge)) {
+        FileVerdict decide(long ageStart, long size) {
+            if (now.isYounger(ageStart, minAgeMillis)) {
                 return FileVerdict.YOUNG;
             }
-            if (!due) {
+            if (!isDue) {
                 return FileVerdict.LATER;
             }
-            if (keepCutoff != null && !keepCutoff.selects(now.sortKey(written), size)) {
+            if (keepLastCutoff != null && !keepLastCutoff.trySelect(now.sortKey(ageStart), size)) {
                 return FileVerdict.LAST;
             }
-            if (now.isOlder(written, rule.limits().olderThan())) {
-                return rule.limits().byUse() ? FileVerdict.UNUSED : FileVerdict.OLD;
+            if (now.isOlder(ageStart, rule.limits().maxAgeMillis())) {
+                return rule.limits().countsFromLastUse() ? FileVerdict.UNUSED : FileVerdict.OLD;
             }
-            if (limitCutoff != null && limitCutoff.selects(now.sortKey(written), size)) {
+            if (limitCutoff != null && limitCutoff.trySelect(now.sortKey(ageStart), size)) {
                 return FileVerdict.OVER;
             }
-            return rule.whenFull() ? FileVerdict.ROOM : FileVerdict.WITHIN;
+            return rule.deletesWhenFull() ? FileVerdict.ROOM : FileVerdict.WITHIN;
         }
     }
 }

@@ -7,8 +7,8 @@ import java.time.LocalTime;
 public sealed interface SweepSchedule {
 
     /** Runs repeatedly, with a fixed pause between sweeps. */
-    record Every(Duration pause) implements SweepSchedule {}
+    record FixedDelay(Duration delay) implements SweepSchedule {}
 
     /** Runs once a day, at the given local time. */
-    record Daily(LocalTime at) implements SweepSchedule {}
+    record Daily(LocalTime timeOfDay) implements SweepSchedule {}
 }

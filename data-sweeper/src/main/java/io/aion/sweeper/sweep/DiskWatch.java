@@ -1,7 +1,7 @@
 package io.aion.sweeper.sweep;
 
 import io.aion.sweeper.rules.DiskTrend;
-import io.aion.sweeper.rules.Usage;
+import io.aion.sweeper.rules.DiskUsage;
 import io.aion.time.SteadyClock;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -23,8 +23,8 @@ public final class DiskWatch implements AutoCloseable {
 
     private final Path home;
     private final SweepSettings settings;
-    private final SteadyClock steady;
-    private final Map<List<String>, DiskTrend> trends = new HashMap<>();
+    private final SteadyClock steadyClock;
+    private final Map<List<String>, DiskTrend> trendsByFolders = new HashMap<>();
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("disk-watch").factory());
 
@@ -36,7 +36,7 @@ public final class DiskWatch implements AutoCloseable {
     public DiskWatch(Path home, SweepSettings settings, Clock clock) {
         this.home = home;
         this.settings = settings;
-        this.steady = new SteadyClock(clock);
+        this.steadyClock = new SteadyClock(clock);
     }
 
     /**
@@ -69,7 +69,7 @@ public final class DiskWatch implements AutoCloseable {
 
     /** Starts sampling. */
     public void start() {
-        executor.scheduleWithFixedDelay(this::sample, 0, DiskTrend.STEP.toMillis(), TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(this::sample, 0, DiskTrend.SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -80,7 +80,7 @@ public final class DiskWatch implements AutoCloseable {
     public synchronized Disks disks(List<Swept> sweeps) {
         List<Disk> disks =
                 volumes().stream().map(volume -> toView(volume, sweeps)).toList();
-        return new Disks(settings.full(), settings.enough(), disks);
+        return new Disks(settings.fullPercent(), settings.targetPercent(), disks);
     }
 
     /**
@@ -105,43 +105,43 @@ public final class DiskWatch implements AutoCloseable {
     private synchronized void sample() {
         try {
             volumes()
-                    .forEach(volume -> trends.computeIfAbsent(volume.folders(), folders -> new DiskTrend())
-                            .add(steady.now(), volume.usage()));
+                    .forEach(volume -> trendsByFolders.computeIfAbsent(volume.folders(), folders -> new DiskTrend())
+                            .add(steadyClock.now(), volume.usage()));
         } catch (RuntimeException e) {
             log.warn("the disks of {} can't be looked at: {}", home, e.toString());
         }
     }
 
     private Disk toView(Volume volume, List<Swept> sweeps) {
-        Usage usage = volume.usage();
-        DiskTrend trend = trends.getOrDefault(volume.folders(), new DiskTrend());
-        OptionalDouble hours = lastSweepHelped(usage, sweeps) ? OptionalDouble.empty() : trend.hoursUntilFull();
+        DiskUsage usage = volume.usage();
+        DiskTrend trend = trendsByFolders.getOrDefault(volume.folders(), new DiskTrend());
+        OptionalDouble hours = didLastSweepFreeEnough(usage, sweeps) ? OptionalDouble.empty() : trend.hoursUntilFull();
         return new Disk(
                 volume.folders(),
-                usage.bytes(),
+                usage.totalBytes(),
                 usage.freeBytes(),
-                usage.inodes(),
+                usage.totalInodes(),
                 usage.freeInodes(),
                 // The hours are rounded to one decimal.
                 hours.isPresent() ? Math.round(hours.getAsDouble() * 10) / 10.0 : null,
-                usage.fullest() > settings.full() && trend.staysAbove(settings.full()));
+                usage.maxUsedPercent() > settings.fullPercent() && trend.staysAbove(settings.fullPercent()));
     }
 
     /**
      * Returns whether the last sweep of a full disk freed enough, so that the next sweep is expected to succeed too.
      * Enough is half of the space between the two thresholds: with 80% and 70%, that is 5% of the disk.
      */
-    private boolean lastSweepHelped(Usage usage, List<Swept> sweeps) {
-        double half = (settings.full() - settings.enough()) / 100 / 2;
+    private boolean didLastSweepFreeEnough(DiskUsage usage, List<Swept> sweeps) {
+        double minFreedFraction = (settings.fullPercent() - settings.targetPercent()) / 100 / 2;
         return sweeps.stream()
-                .filter(swept -> swept.cause() == Swept.Cause.full)
+                .filter(sweep -> sweep.cause() == Swept.Cause.full)
                 .findFirst()
-                .filter(swept -> swept.bytes() >= half * usage.bytes()
-                        || (usage.inodes() > 0 && swept.files() >= half * usage.inodes()))
+                .filter(sweep -> sweep.bytes() >= minFreedFraction * usage.totalBytes()
+                        || (usage.totalInodes() > 0 && sweep.files() >= minFreedFraction * usage.totalInodes()))
                 .isPresent();
     }
 
     private List<Volume> volumes() {
-        return Volume.scan(home, settings.full(), settings.enough());
+        return Volume.scan(home, settings.fullPercent(), settings.targetPercent());
     }
 }

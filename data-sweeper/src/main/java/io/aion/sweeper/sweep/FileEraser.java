@@ -39,38 +39,38 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileEraser {
 
-    private static final Predicate<TreeWalker.Entry> ALWAYS = entry -> true;
+    private static final Predicate<TreeWalker.Entry> MATCH_ALL = entry -> true;
 
     private final Path home;
-    private final KeptFiles kept;
-    private final FilesInUse inUse;
+    private final KeptFiles keptFiles;
+    private final FilesInUse filesInUse;
     private final Supplier<DatabasePaths> databasePaths;
-    private final long grace;
+    private final long minAgeMillis;
     private final SweepClock sweepClock;
 
     /**
      * Creates an eraser for one AION home.
      *
      * @param databasePaths reads the paths that a database protects
-     * @param grace age below which a file may still be incomplete, unless a kanban refers to it
+     * @param minAge age below which a file may still be incomplete, unless a kanban refers to it
      */
     public FileEraser(
             Path home,
-            KeptFiles kept,
-            FilesInUse inUse,
+            KeptFiles keptFiles,
+            FilesInUse filesInUse,
             Supplier<DatabasePaths> databasePaths,
-            Duration grace,
+            Duration minAge,
             Clock clock) {
         this.home = home;
-        this.kept = kept;
-        this.inUse = inUse;
+        this.keptFiles = keptFiles;
+        this.filesInUse = filesInUse;
         this.databasePaths = databasePaths;
-        this.grace = grace.toMillis();
+        this.minAgeMillis = minAge.toMillis();
         this.sweepClock = new SweepClock(home.resolve(RuleScope.DATA), clock, new SteadyClock(clock));
     }
 
     /** Returns the folder that holds the files of all microservices. */
-    public Path data() {
+    public Path dataFolder() {
         return home.resolve(RuleScope.DATA);
     }
 
@@ -92,16 +92,16 @@ public final class FileEraser {
     public final class ErasureRun {
 
         private final boolean dryRun;
-        private final FileUsers users = new FileUsers(inUse, new OpenFiles(), databasePaths.get());
+        private final InUseChecker inUseChecker = new InUseChecker(filesInUse, new OpenFiles(), databasePaths.get());
         private final LinkedFolders links = LinkedFolders.scan(home);
         private final SweepTime now = now();
-        private final RemainingReasons retryReasons = new RemainingReasons();
-        private final Set<String> remains = new LinkedHashSet<>();
+        private final RetryReasons retryReasons = new RetryReasons();
+        private final Set<String> unerasableNotes = new LinkedHashSet<>();
         /** Hashes of the paths that a dry run has counted. Several kanban may refer to the same file. */
-        private final Set<Long> counted = new HashSet<>();
+        private final Set<Long> countedPaths = new HashSet<>();
 
-        private long files;
-        private long bytes;
+        private long fileCount;
+        private long totalBytes;
 
         private ErasureRun(boolean dryRun) {
             this.dryRun = dryRun;
@@ -114,9 +114,9 @@ public final class FileEraser {
          * @return false if a later attempt could delete more
          */
         public boolean erasePath(String path) {
-            long before = retryReasons.count();
-            walk(path, ALWAYS);
-            return retryReasons.count() == before;
+            long reasonsBefore = retryReasons.count();
+            walk(path, MATCH_ALL);
+            return retryReasons.count() == reasonsBefore;
         }
 
         /**
@@ -127,49 +127,49 @@ public final class FileEraser {
          */
         public void eraseFolders(String service, List<String> folders, Predicate<TreeWalker.Entry> filter) {
             if (folders.isEmpty()) {
-                remains("all files of " + service
+                unerasable("all files of " + service
                         + " stay: 'folders' of its personalData has no entry in services.yml");
             }
-            RuleScope.Service instances = new RuleScope.Service(service);
+            RuleScope.Service serviceScope = new RuleScope.Service(service);
             String[] names = home.resolve(RuleScope.DATA).toFile().list();
             for (String name : names == null ? new String[0] : names) {
                 String instance = RuleScope.DATA + "/" + name;
-                if (instances.covers(instance)) {
+                if (serviceScope.covers(instance)) {
                     folders.stream()
                             .flatMap(folder ->
                                     HomePath.spellings(home, folder.isEmpty() ? instance : instance + "/" + folder)
                                             .stream())
                             .forEach(folder -> walk(
-                                    folder, entry -> filter.test(entry) && !now.isYounger(entry.modified(), grace)));
+                                    folder, entry -> filter.test(entry) && !now.isYounger(entry.modifiedAt(), minAgeMillis)));
                 }
             }
         }
 
         /** Returns the number of files that were deleted, or would be in a dry run. */
-        public long files() {
-            return files;
+        public long fileCount() {
+            return fileCount;
         }
 
         /** Returns the total size of these files. */
-        public long bytes() {
-            return bytes;
+        public long totalBytes() {
+            return totalBytes;
         }
 
         /** Returns the reasons why other files must wait for a later attempt. */
-        public RemainingReasons retryReasons() {
+        public RetryReasons retryReasons() {
             return retryReasons;
         }
 
         /** Adds a note about data that AION never deletes. Ignores an empty note. */
-        public void remains(String reason) {
-            if (!reason.isEmpty()) {
-                remains.add(reason);
+        public void unerasable(String note) {
+            if (!note.isEmpty()) {
+                unerasableNotes.add(note);
             }
         }
 
         /** Returns the notes about data that must be erased manually. They name no personal file and no person. */
-        public Set<String> remains() {
-            return remains;
+        public Set<String> unerasable() {
+            return unerasableNotes;
         }
 
         /**
@@ -177,10 +177,10 @@ public final class FileEraser {
          * which may hold personal data too. The visitor queues each mount that it meets for a walk of its own.
          */
         private void walk(String path, Predicate<TreeWalker.Entry> filter) {
-            Deque<String> roots = new ArrayDeque<>(List.of(links.rootOf(path)));
-            Walk walk = new Walk(path, filter, this, roots);
+            Deque<String> roots = new ArrayDeque<>(List.of(links.enclosingRoot(path)));
+            ErasingVisitor visitor = new ErasingVisitor(path, filter, this, roots);
             for (String root = roots.poll(); root != null; root = roots.poll()) {
-                new TreeWalker<>(walk).walk(links.root(home, root), root);
+                new TreeWalker<>(visitor).walk(links.startPath(home, root), root);
             }
         }
     }
@@ -188,75 +188,75 @@ public final class FileEraser {
     /**
      * The protections that apply in a folder.
      *
-     * @param kept whether a user has protected the whole folder
-     * @param names the individual files that a user has protected
-     * @param use whether and why the whole folder is in use
+     * @param isKept whether a user has protected the whole folder
+     * @param keptNames the individual files that a user has protected
+     * @param usage whether and why the whole folder is in use
      */
-    private record FolderContext(String path, boolean kept, Set<String> names, FileUsers.Folder use) {}
+    private record FolderContext(String path, boolean isKept, Set<String> keptNames, InUseChecker.FolderUsage usage) {}
 
     /**
      * Descends to the target path, and visits everything below it. Skips the folders that AION itself needs. The walker
      * deletes a file if {@link #visitFile} returns true.
      */
-    private final class Walk implements TreeWalker.Visitor<FolderContext> {
+    private final class ErasingVisitor implements TreeWalker.Visitor<FolderContext> {
 
-        private final String wanted;
+        private final String targetPath;
         private final Predicate<TreeWalker.Entry> filter;
         private final ErasureRun run;
-        private final Deque<String> mounts;
+        private final Deque<String> pendingRoots;
 
-        Walk(String wanted, Predicate<TreeWalker.Entry> filter, ErasureRun run, Deque<String> mounts) {
-            this.wanted = wanted;
+        ErasingVisitor(String targetPath, Predicate<TreeWalker.Entry> filter, ErasureRun run, Deque<String> pendingRoots) {
+            this.targetPath = targetPath;
             this.filter = filter;
             this.run = run;
-            this.mounts = mounts;
+            this.pendingRoots = pendingRoots;
         }
 
-        private boolean inside(String path) {
-            return path.equals(wanted) || path.startsWith(wanted + "/");
+        private boolean isInTarget(String path) {
+            return path.equals(targetPath) || path.startsWith(targetPath + "/");
         }
 
         @Override
         public @Nullable FolderContext enter(String folder) {
-            boolean relevant = inside(folder) || wanted.startsWith(folder + "/");
-            return relevant && !RuleSet.needed(folder)
+            boolean isOnOrBelowPath = isInTarget(folder) || targetPath.startsWith(folder + "/");
+            return isOnOrBelowPath && !RuleSet.isNeededByAion(folder)
                     ? new FolderContext(
-                            folder, kept.protectsFolder(folder), kept.namesIn(folder), run.users.folder(folder))
+                            folder, keptFiles.protectsFolder(folder), keptFiles.protectedNamesIn(folder), run.inUseChecker.usageOf(folder))
                     : null;
         }
 
         @Override
-        public List<String> onlyNames(FolderContext folder) {
+        public List<String> namesToVisit(FolderContext folder) {
             // Above the target, visit only the next segment of the target path.
-            return inside(folder.path())
+            return isInTarget(folder.path())
                     ? List.of()
-                    : List.of(wanted.substring(folder.path().length() + 1).split("/")[0]);
+                    : List.of(targetPath.substring(folder.path().length() + 1).split("/")[0]);
         }
 
         @Override
         public boolean visitFile(FolderContext folder, TreeWalker.Entry entry) {
             String path = folder.path() + "/" + entry.name();
             // This link leads to one of the LinkedFolders. Queue it for a separate walk, like a mount.
-            if (inside(path) && run.links.targets().containsKey(path)) {
-                mounts.add(path);
+            if (isInTarget(path) && run.links.targets().containsKey(path)) {
+                pendingRoots.add(path);
                 return false;
             }
             if (!entry.isRegular()) {
-                run.remains(linkWarning(path, entry));
+                run.unerasable(linkWarning(path, entry));
                 return false;
             }
-            if (!inside(path) || !filter.test(entry)) {
+            if (!isInTarget(path) || !filter.test(entry)) {
                 return false;
             }
-            String reason = folder.kept() || folder.names().contains(UnicodeNames.composed(entry.name()))
+            String reason = folder.isKept() || folder.keptNames().contains(UnicodeNames.composed(entry.name()))
                     ? "it is kept by hand ('aionctl keep')"
-                    : run.users.reason(folder.use(), entry, false);
+                    : run.inUseChecker.useReason(folder.usage(), entry, false);
             if (!reason.isEmpty()) {
                 run.retryReasons.add("a file stays: " + reason);
                 return false;
             }
-            if (run.dryRun && run.counted.add(PathHash.of(path))) {
-                deleted(entry.bytes());
+            if (run.dryRun && run.countedPaths.add(PathHash.of(path))) {
+                onDeleted(entry.bytes());
             }
             return !run.dryRun;
         }
@@ -266,52 +266,52 @@ public final class FileEraser {
          * link. Otherwise returns an empty string.
          */
         private String linkWarning(String path, TreeWalker.Entry link) {
-            boolean onTheWay = wanted.startsWith(path + "/");
-            if (!inside(path) && !onTheWay) {
+            boolean isAboveTarget = targetPath.startsWith(path + "/");
+            if (!isInTarget(path) && !isAboveTarget) {
                 return "";
             }
             try {
-                Path real = home.resolve(onTheWay ? wanted : path).toRealPath();
-                String root = run.links.rootOf(path);
-                Path data = run.links.root(home, root).toRealPath();
+                Path realPath = home.resolve(isAboveTarget ? targetPath : path).toRealPath();
+                String root = run.links.enclosingRoot(path);
+                Path realRoot = run.links.startPath(home, root).toRealPath();
                 // No warning is needed if the link's target is erased under its real path. Either this walk covers that
                 // path, or the walk comes from erasePath, whose caller also passes the real path of each file. Only
                 // erasePath uses the filter that matches all files.
-                boolean erasedByCaller = filter == ALWAYS && (onTheWay || path.equals(wanted));
-                if (real.startsWith(data) && (erasedByCaller || inside(root + "/" + data.relativize(real)))) {
+                boolean isErasedByCaller = filter == MATCH_ALL && (isAboveTarget || path.equals(targetPath));
+                if (realPath.startsWith(realRoot) && (isErasedByCaller || isInTarget(root + "/" + realRoot.relativize(realPath)))) {
                     return "";
                 }
-                if (!Files.isDirectory(real)) {
-                    return Files.isRegularFile(real) && filter.test(link) ? LinkTargetScan.FILE_FOUND : "";
+                if (!Files.isDirectory(realPath)) {
+                    return Files.isRegularFile(realPath) && filter.test(link) ? LinkTargetScan.FILE_FOUND_MESSAGE : "";
                 }
                 LinkTargetScan scan = new LinkTargetScan(filter);
-                new TreeWalker<>(scan).walk(real, path);
+                new TreeWalker<>(scan).walk(realPath, path);
                 return scan.message();
             } catch (AccessDeniedException e) {
-                return LinkTargetScan.UNREADABLE;
+                return LinkTargetScan.UNREADABLE_MESSAGE;
             } catch (IOException e) {
                 return ""; // The link is dangling.
             }
         }
 
         @Override
-        public void deleted(long size) {
-            run.files++;
-            run.bytes += size;
+        public void onDeleted(long size) {
+            run.fileCount++;
+            run.totalBytes += size;
         }
 
         @Override
-        public void failed(FolderContext folder, String name, String reason) {
+        public void onDeleteFailed(FolderContext folder, String name, String reason) {
             run.retryReasons.add("a file can't be deleted: " + reason);
         }
 
         @Override
-        public void skippedMount(String folder) {
-            mounts.add(folder);
+        public void onMountSkipped(String folder) {
+            pendingRoots.add(folder);
         }
 
         @Override
-        public void unreadable(String folder, String reason) {
+        public void onUnreadable(String folder, String reason) {
             // Omit the folder's name, which may identify a person. Do not report lost+found: the empty reason is
             // ignored.
             run.retryReasons.add(

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinkTargetScan implements TreeWalker.Visitor<String> {
 
-    static final String FILE_FOUND = "a file stays: it is behind a link, which AION does not follow; erase it there";
-    static final String UNREADABLE = "a folder behind a link can't be looked into; erase there what is personal";
+    static final String FILE_FOUND_MESSAGE = "a file stays: it is behind a link, which AION does not follow; erase it there";
+    static final String UNREADABLE_MESSAGE = "a folder behind a link can't be looked into; erase there what is personal";
 
     /** Every ext4 disk has this folder. Only root can read it, and no microservice writes to it. */
     static final String LOST_AND_FOUND = "/lost+found";
@@ -36,41 +36,41 @@ final class LinkTargetScan implements TreeWalker.Visitor<String> {
 
     @Override
     public @Nullable String enter(String folder) {
-        return message.equals(FILE_FOUND) || folder.endsWith(LOST_AND_FOUND) ? null : folder;
+        return message.equals(FILE_FOUND_MESSAGE) || folder.endsWith(LOST_AND_FOUND) ? null : folder;
     }
 
     @Override
-    public List<String> onlyNames(String folder) {
+    public List<String> namesToVisit(String folder) {
         return List.of();
     }
 
     @Override
     public boolean visitFile(String folder, TreeWalker.Entry entry) {
         if (entry.isRegular() && filter.test(entry)) {
-            message = FILE_FOUND;
+            message = FILE_FOUND_MESSAGE;
         }
         return false;
     }
 
     @Override
-    public void deleted(long bytes) {
+    public void onDeleted(long bytes) {
         throw new IllegalStateException("nothing was to be deleted");
     }
 
     @Override
-    public void failed(String folder, String name, String reason) {
+    public void onDeleteFailed(String folder, String name, String reason) {
         throw new IllegalStateException("nothing was to be deleted");
     }
 
     @Override
-    public void skippedMount(String folder) {
-        unreadable(folder, "");
+    public void onMountSkipped(String folder) {
+        onUnreadable(folder, "");
     }
 
     @Override
-    public void unreadable(String folder, String reason) {
+    public void onUnreadable(String folder, String reason) {
         if (message.isEmpty() && !folder.endsWith(LOST_AND_FOUND)) {
-            message = UNREADABLE;
+            message = UNREADABLE_MESSAGE;
         }
     }
 }

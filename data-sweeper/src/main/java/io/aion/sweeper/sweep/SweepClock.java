@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A clock that shows a date before {@link TrustedClock#EARLIEST_PLAUSIBLE} is unset, as on a device without a battery that starts in
  * 1970. Files written then would look decades old once the clock is set. They therefore have a separate reference time,
- * {@link SweepTime#first}.
+ * {@link SweepTime#unsetClockNow}.
  *
  * <p>The state survives restarts. Each value is stored as the modification time of a marker file, which can be set even
  * on a full disk.
@@ -38,50 +38,50 @@ final class SweepClock {
     private static final Duration SAVE_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Stores the reference time of {@link #unsetDates}. AION's client libraries also read this file to compute file
+     * Stores the reference time of {@link #unsetClockTime}. AION's client libraries also read this file to compute file
      * ages.
      */
-    private final AtomicFile file;
+    private final AtomicFile unsetClockFile;
     /** Stores the last trusted time, for the next start. */
-    private final AtomicFile trustedFile;
+    private final AtomicFile trustedTimeFile;
     /** Stores how long AION has run since a clock jump. The duration is encoded as a time: 1970 plus the duration. */
-    private final AtomicFile sinceJumpFile;
-    /** Stores the wall-clock time at which {@link #sinceJumpFile} was written. */
-    private final AtomicFile jumpDateFile;
+    private final AtomicFile jumpDurationFile;
+    /** Stores the wall-clock time at which {@link #jumpDurationFile} was written. */
+    private final AtomicFile jumpSavedAtFile;
 
     private final Clock clock;
-    private final SteadyClock steady;
+    private final SteadyClock steadyClock;
     /** The reference time for files with a plausible date. */
-    private final TrustedClock dates;
+    private final TrustedClock trustedTime;
     /** The reference time for files that were written while the clock was unset (dated before {@link TrustedClock#EARLIEST_PLAUSIBLE}). */
-    private final TrustedClock unsetDates;
+    private final TrustedClock unsetClockTime;
 
-    private volatile Duration sinceJump = Duration.ZERO;
+    private volatile Duration jumpDuration = Duration.ZERO;
     private Instant nextSave = Instant.MIN;
 
     /**
      * Loads the stored times.
      *
-     * @param data the folder {@code AION_HOME/Data}
+     * @param dataFolder the folder {@code AION_HOME/Data}
      */
-    SweepClock(Path data, Clock clock, SteadyClock steady) {
-        this.file = new AtomicFile(TrustedTimeFiles.sweeperFile(data));
-        this.trustedFile = new AtomicFile(TrustedTimeFiles.sweeperFile(data).resolveSibling("last"));
-        this.sinceJumpFile = new AtomicFile(TrustedTimeFiles.sweeperFile(data).resolveSibling("doubt"));
-        this.jumpDateFile = new AtomicFile(TrustedTimeFiles.sweeperFile(data).resolveSibling("doubted"));
+    SweepClock(Path dataFolder, Clock clock, SteadyClock steadyClock) {
+        this.unsetClockFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder));
+        this.trustedTimeFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("last"));
+        this.jumpDurationFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("doubt"));
+        this.jumpSavedAtFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("doubted"));
         this.clock = clock;
-        this.steady = steady;
-        Optional<TrustedClock.UntrustedJump> doubt = jumpDateFile.lastModified().map(date -> new TrustedClock.UntrustedJump(date, storedSinceJump()));
-        this.dates = TrustedClock.forPlausibleDates(trustedFile.lastModified().or(file::lastModified), doubt, steady.now());
-        this.unsetDates = new TrustedClock(file.lastModified(), doubt, steady.now());
+        this.steadyClock = steadyClock;
+        Optional<TrustedClock.UntrustedJump> pendingJump = jumpSavedAtFile.lastModified().map(date -> new TrustedClock.UntrustedJump(date, storedJumpDuration()));
+        this.trustedTime = TrustedClock.forPlausibleDates(trustedTimeFile.lastModified().or(unsetClockFile::lastModified), pendingJump, steadyClock.now());
+        this.unsetClockTime = new TrustedClock(unsetClockFile.lastModified(), pendingJump, steadyClock.now());
         // Sample the clock now, because a time server may set it before the first sweep.
         now();
         // The clock is not set. Discard the reference times that the client libraries have stored next to their payload
         // files.
         if (clock.instant().isBefore(TrustedClock.EARLIEST_PLAUSIBLE)) {
-            String[] instances = data.toFile().list();
+            String[] instances = dataFolder.toFile().list();
             for (String instance : instances == null ? new String[0] : instances) {
-                TrustedTimeFiles.deleteMarker(data.resolve(instance).resolve("payload"));
+                TrustedTimeFiles.deleteMarker(dataFolder.resolve(instance).resolve("payload"));
             }
         }
     }
@@ -89,45 +89,45 @@ final class SweepClock {
     /** Reads the clock, updates the tracking of clock jumps, and returns the reference times. */
     synchronized SweepTime now() {
         Instant wall = clock.instant();
-        TrustedClock.TrustedTime now = dates.update(wall, steady.now());
-        TrustedClock.TrustedTime before = unsetDates.update(wall, steady.now());
-        sinceJump = before.jumpAge();
-        return SweepTime.of(wall, now, before.time());
+        TrustedClock.TrustedTime trusted = trustedTime.update(wall, steadyClock.now());
+        TrustedClock.TrustedTime unsetClock = unsetClockTime.update(wall, steadyClock.now());
+        jumpDuration = unsetClock.jumpAge();
+        return SweepTime.of(wall, trusted, unsetClock.time());
     }
 
-    /** Reads {@link #sinceJumpFile}. Ignores an impossible value, such as the timestamp of a copied file. */
-    private Duration storedSinceJump() {
-        return sinceJumpFile
+    /** Reads {@link #jumpDurationFile}. Ignores an impossible value, such as the timestamp of a copied file. */
+    private Duration storedJumpDuration() {
+        return jumpDurationFile
                 .lastModified()
                 .map(date -> Duration.between(Instant.EPOCH, date))
-                .filter(time -> !time.isNegative() && time.compareTo(TrustedClock.JUMP_GRACE_PERIOD) <= 0)
+                .filter(duration -> !duration.isNegative() && duration.compareTo(TrustedClock.JUMP_GRACE_PERIOD) <= 0)
                 .orElse(Duration.ZERO);
     }
 
     /** Stores the times, at most once per {@link #SAVE_INTERVAL}, for the next start and for clients ({@link TrustedTimeFiles}). */
     void save(SweepTime now) {
-        if (steady.now().isBefore(nextSave)) {
+        if (steadyClock.now().isBefore(nextSave)) {
             return;
         }
-        nextSave = steady.now().plus(SAVE_INTERVAL);
-        Duration elapsed = sinceJump;
+        nextSave = steadyClock.now().plus(SAVE_INTERVAL);
+        Duration elapsed = jumpDuration;
         // While the clock is unset, do not overwrite the duration of a jump from the previous run. That duration
         // continues to grow once the clock is set.
-        if (!elapsed.equals(storedSinceJump()) && !clock.instant().isBefore(TrustedClock.EARLIEST_PLAUSIBLE)) {
-            write(sinceJumpFile, Instant.EPOCH.plus(elapsed));
-            write(jumpDateFile, clock.instant());
+        if (!elapsed.equals(storedJumpDuration()) && !clock.instant().isBefore(TrustedClock.EARLIEST_PLAUSIBLE)) {
+            storeTime(jumpDurationFile, Instant.EPOCH.plus(elapsed));
+            storeTime(jumpSavedAtFile, clock.instant());
         }
-        Instant trusted = Instant.ofEpochMilli(now.believed());
-        write(file, Instant.ofEpochMilli(now.first()));
+        Instant trusted = Instant.ofEpochMilli(now.trustedNow());
+        storeTime(unsetClockFile, Instant.ofEpochMilli(now.unsetClockNow()));
         // Do not overwrite the last trusted time with that of an unset clock.
         if (!trusted.isBefore(TrustedClock.EARLIEST_PLAUSIBLE)) {
-            write(trustedFile, trusted);
+            storeTime(trustedTimeFile, trusted);
         }
     }
 
-    private static void write(AtomicFile file, Instant date) {
+    private static void storeTime(AtomicFile file, Instant time) {
         try {
-            file.lastModified(date);
+            file.lastModified(time);
         } catch (IOException e) {
             log.debug("the date of {} could not be set", file, e);
         }

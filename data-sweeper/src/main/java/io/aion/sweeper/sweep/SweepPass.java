@@ -39,34 +39,34 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
     /**
      * The rules and protections that apply in a folder.
      *
-     * @param territory the rules that match in and below the folder
-     * @param kept whether a user has protected the whole folder
-     * @param names the individual files that a user has protected
-     * @param only the subfolders to visit; empty for all
-     * @param use whether and why the folder is in use
-     * @param linked whether the folder is in one of the {@link LinkedFolders}; always false for a kanban folder
+     * @param folderRules the rules that match in and below the folder
+     * @param isKept whether a user has protected the whole folder
+     * @param keptNames the individual files that a user has protected
+     * @param subfoldersToVisit the subfolders to visit; empty for all
+     * @param usage whether and why the folder is in use
+     * @param isBehindLink whether the folder is in one of the {@link LinkedFolders}; always false for a kanban folder
      */
     record FolderContext(
             String path,
-            FolderRules territory,
-            boolean kept,
-            Set<String> names,
-            List<String> only,
-            FileUsers.Folder use,
-            boolean linked) {}
+            FolderRules folderRules,
+            boolean isKept,
+            Set<String> keptNames,
+            List<String> subfoldersToVisit,
+            InUseChecker.FolderUsage usage,
+            boolean isBehindLink) {}
 
     private final SweepRun run;
-    private final RuleSet set;
+    private final RuleSet ruleSet;
     private final List<SweepRule> rules;
     private final SweepDecision decision;
     private final LinkedFolders links;
     private final Purpose purpose;
-    private final Tally tally;
+    private final SweepTally tally;
 
-    SweepPass(SweepRun run, SweepDecision decision, LinkedFolders links, Purpose purpose, Tally tally) {
+    SweepPass(SweepRun run, SweepDecision decision, LinkedFolders links, Purpose purpose, SweepTally tally) {
         this.run = run;
-        this.set = run.set();
-        this.rules = set.rules();
+        this.ruleSet = run.ruleSet();
+        this.rules = ruleSet.rules();
         this.decision = decision;
         this.links = links;
         this.purpose = purpose;
@@ -75,120 +75,120 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
 
     @Override
     public @Nullable FolderContext enter(String folder) {
-        FolderRules territory = set.rulesFor(folder);
-        boolean kept = run.kept().protectsFolder(folder);
+        FolderRules folderRules = ruleSet.rulesFor(folder);
+        boolean isKept = run.keptFiles().protectsFolder(folder);
         if (purpose == Purpose.PLAN) {
-            return contextOf(folder, territory, kept, List.of());
+            return contextOf(folder, folderRules, isKept, List.of());
         }
-        boolean here = anyDue(territory.rules());
-        if (run.ended().getAsBoolean() || kept || (!here && !anyDue(territory.below()))) {
+        boolean hasDueRule = isAnyDue(folderRules.fileRules());
+        if (run.isCancelled().getAsBoolean() || isKept || (!hasDueRule && !isAnyDue(folderRules.subfolderRules()))) {
             return null;
         }
-        List<Integer> below =
-                territory.below().stream().filter(run.due()::test).distinct().toList();
+        List<Integer> dueSubfolderRules =
+                folderRules.subfolderRules().stream().filter(run.isDue()::test).distinct().toList();
         // If no rule is due for the files of an instance's folder, such as Data/camera_1, visit only the subfolders
         // that have a due rule. The path of an instance's folder has exactly one slash.
-        boolean instance = !here && folder.indexOf('/') > 0 && folder.indexOf('/') == folder.lastIndexOf('/');
-        return contextOf(folder, territory, false, instance ? set.subfoldersFor(below) : List.of());
+        boolean canLimitSubfolders = !hasDueRule && folder.indexOf('/') > 0 && folder.indexOf('/') == folder.lastIndexOf('/');
+        return contextOf(folder, folderRules, false, canLimitSubfolders ? ruleSet.subfoldersFor(dueSubfolderRules) : List.of());
     }
 
-    private FolderContext contextOf(String folder, FolderRules territory, boolean kept, List<String> only) {
-        boolean linked = links.covers(folder) && !RuleSet.isKanbanFolder(folder);
+    private FolderContext contextOf(String folder, FolderRules folderRules, boolean isKept, List<String> subfoldersToVisit) {
+        boolean isBehindLink = links.covers(folder) && !RuleSet.isKanbanFolder(folder);
         return new FolderContext(
                 folder,
-                territory,
-                kept,
-                run.kept().namesIn(folder),
-                only,
-                run.users().folder(folder),
-                linked);
+                folderRules,
+                isKept,
+                run.keptFiles().protectedNamesIn(folder),
+                subfoldersToVisit,
+                run.inUseChecker().usageOf(folder),
+                isBehindLink);
     }
 
-    private boolean anyDue(List<Integer> numbers) {
-        return numbers.stream().anyMatch(run.due()::test);
-    }
-
-    @Override
-    public List<String> onlyNames(FolderContext folder) {
-        return folder.only();
+    private boolean isAnyDue(List<Integer> ruleIndexes) {
+        return ruleIndexes.stream().anyMatch(run.isDue()::test);
     }
 
     @Override
-    public boolean deleteIfEmpty(FolderContext folder, long written) {
+    public List<String> namesToVisit(FolderContext folder) {
+        return folder.subfoldersToVisit();
+    }
+
+    @Override
+    public boolean shouldDeleteIfEmpty(FolderContext folder, long writtenAt) {
         return purpose == Purpose.DELETE
                 && RuleSet.isKanbanFolder(folder.path())
-                && folder.use().use().isEmpty()
-                && decision.isIdle(written);
+                && folder.usage().useReason().isEmpty()
+                && decision.isFolderIdle(writtenAt);
     }
 
     @Override
     public boolean visitFile(FolderContext folder, TreeWalker.Entry entry) {
-        if (entry.isLink() && purpose == Purpose.PLAN && plannedAsFolder(folder.path() + "/" + entry.name())) {
+        if (entry.isLink() && purpose == Purpose.PLAN && handleLinkedFolder(folder.path() + "/" + entry.name())) {
             return false;
         }
         int rule = matchingRule(folder, entry);
         int builtIn = builtInRule(folder, rule);
         // Fast path for most files: a file that the rules keep anyway needs no in-use check.
         if (purpose == Purpose.DELETE
-                && (rule == Tally.NO_RULE
-                        || (decision.surelyStays(rule, entry.written())
-                                && decision.surelyStays(builtIn, entry.written())))) {
+                && (rule == SweepTally.NO_RULE
+                        || (decision.isCertainlyKept(rule, entry.writtenAt())
+                                && decision.isCertainlyKept(builtIn, entry.writtenAt())))) {
             return false;
         }
-        boolean kept = folder.kept()
-                || (!folder.names().isEmpty() && folder.names().contains(UnicodeNames.composed(entry.name())));
-        boolean applies = rule != Tally.NO_RULE && !kept && entry.isRegular() && reaches(rule, folder);
-        String use = applies ? run.users().reason(folder.use(), entry, set.outlivesKanban(rule)) : "";
+        boolean isKept = folder.isKept()
+                || (!folder.keptNames().isEmpty() && folder.keptNames().contains(UnicodeNames.composed(entry.name())));
+        boolean ruleApplies = rule != SweepTally.NO_RULE && !isKept && entry.isRegular() && appliesIn(rule, folder);
+        String useReason = ruleApplies ? run.inUseChecker().useReason(folder.usage(), entry, ruleSet.outlivesKanban(rule)) : "";
         if (purpose == Purpose.LOOK) {
-            if (applies && use.isEmpty()) {
+            if (ruleApplies && useReason.isEmpty()) {
                 decision.count(rule, builtIn, ageStart(folder, rule, entry), entry.bytes());
             }
             return false;
         }
         FileVerdict verdict =
-                kept ? FileVerdict.KEPT : use.isEmpty() ? verdict(folder, rule, builtIn, entry) : FileVerdict.USED;
+                isKept ? FileVerdict.KEPT : useReason.isEmpty() ? verdict(folder, rule, builtIn, entry) : FileVerdict.USED;
         // If the file is deleted only because the disk is full, and its own rule does not allow that, the built-in rule
         // made the decision.
-        int decider = verdict == FileVerdict.FULL && !rules.get(rule).freesSpace() ? builtIn : rule;
+        int decidingRule = verdict == FileVerdict.FULL && !rules.get(rule).freesSpace() ? builtIn : rule;
         if (purpose == Purpose.PLAN) {
-            tally.add(rule, decider, verdict, use, entry.bytes(), folder.path(), entry.name());
+            tally.addToPlan(rule, decidingRule, verdict, useReason, entry.bytes(), folder.path(), entry.name());
             return false;
         }
         tally.countVerdict(verdict);
-        return verdict.deletes() && !rules.get(decider).dryRun() && !run.ended().getAsBoolean();
+        return verdict.isDeletion() && !rules.get(decidingRule).dryRun() && !run.isCancelled().getAsBoolean();
     }
 
     /**
      * Returns whether a link or mount is one of the {@link LinkedFolders}, which are not listed as ordinary entries. If
      * the sweeper skips that folder, also adds the reason to the plan.
      */
-    private boolean plannedAsFolder(String link) {
-        String refusal = links.refusals().get(link);
-        if (refusal != null) {
-            unreadable(link, refusal);
+    private boolean handleLinkedFolder(String link) {
+        String skipReason = links.skipReasons().get(link);
+        if (skipReason != null) {
+            onUnreadable(link, skipReason);
         }
-        return refusal != null || links.targets().containsKey(link);
+        return skipReason != null || links.targets().containsKey(link);
     }
 
     /**
      * Returns whether a rule takes effect in this folder. A user's rule for all of {@code Data} deletes nothing behind
      * a link, because its author may not know where the link leads.
      */
-    private boolean reaches(int rule, FolderContext folder) {
-        return !folder.linked()
-                || rule >= set.userRules()
+    private boolean appliesIn(int rule, FolderContext folder) {
+        return !folder.isBehindLink()
+                || rule >= ruleSet.userRules()
                 || rules.get(rule).protects()
-                || rules.get(rule).place().specific();
+                || rules.get(rule).scope().isSpecific();
     }
 
     private int matchingRule(FolderContext folder, TreeWalker.Entry entry) {
-        for (int rule : folder.territory().rules()) {
+        for (int rule : folder.folderRules().fileRules()) {
             if (rules.get(rule).pattern().matchesAll()
                     || rules.get(rule).pattern().matches(entry.name())) {
                 return rule;
             }
         }
-        return Tally.NO_RULE;
+        return SweepTally.NO_RULE;
     }
 
     /**
@@ -197,30 +197,30 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
      */
     private int builtInRule(FolderContext folder, int rule) {
         // Built-in rules follow the user's rules, so only the folder's last rule can be a built-in one.
-        return rule == Tally.NO_RULE
+        return rule == SweepTally.NO_RULE
                         || rules.get(rule).protects()
-                        || folder.territory().rules().getLast() < set.userRules()
+                        || folder.folderRules().fileRules().getLast() < ruleSet.userRules()
                 ? rule
-                : folder.territory().rules().getLast();
+                : folder.folderRules().fileRules().getLast();
     }
 
     private FileVerdict verdict(FolderContext folder, int rule, int builtIn, TreeWalker.Entry entry) {
-        if (entry.isLink() && !folder.territory().needed()) {
+        if (entry.isLink() && !folder.folderRules().isNeededByAion()) {
             return FileVerdict.LINK;
         }
-        if (rule == Tally.NO_RULE) {
-            return folder.territory().needed() ? FileVerdict.NEEDED : FileVerdict.UNNAMED;
+        if (rule == SweepTally.NO_RULE) {
+            return folder.folderRules().isNeededByAion() ? FileVerdict.NEEDED : FileVerdict.UNNAMED;
         }
         if (!entry.isRegular()) {
             return FileVerdict.OTHER;
         }
-        if (!reaches(rule, folder)) {
+        if (!appliesIn(rule, folder)) {
             return FileVerdict.BEHIND_LINK;
         }
         FileVerdict verdict = decision.decide(rule, builtIn, ageStart(folder, rule, entry), entry.bytes());
         // WITHIN means that the file is within its rule's limits. If it is too old by its write time, only a recent use
         // has saved it.
-        return verdict == FileVerdict.WITHIN && decision.isExpired(rule, entry.written())
+        return verdict == FileVerdict.WITHIN && decision.isExpired(rule, entry.writtenAt())
                 ? FileVerdict.RECENT
                 : verdict;
     }
@@ -231,35 +231,35 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
      * period for unrecorded uses. A recorded use needs no grace period, so the period is subtracted here.
      */
     private long ageStart(FolderContext folder, int rule, TreeWalker.Entry entry) {
-        return rules.get(rule).limits().byUse()
-                ? Math.max(entry.written(), run.users().last(folder.use(), entry) - SweepRule.USE_GRACE_MILLIS)
-                : entry.written();
+        return rules.get(rule).limits().countsFromLastUse()
+                ? Math.max(entry.writtenAt(), run.inUseChecker().lastUse(folder.usage(), entry) - SweepRule.USE_GRACE_MILLIS)
+                : entry.writtenAt();
     }
 
     @Override
-    public boolean slowly() {
-        return !run.runsAtFullSpeed();
+    public boolean shouldThrottle() {
+        return !run.shouldRunAtFullSpeed();
     }
 
     @Override
-    public void deleted(long bytes) {
-        tally.deleted(bytes);
+    public void onDeleted(long bytes) {
+        tally.countDeletion(bytes);
     }
 
     @Override
-    public void failed(FolderContext folder, String name, String reason) {
+    public void onDeleteFailed(FolderContext folder, String name, String reason) {
         tally.addFailure(folder.path() + "/" + name + " can't be deleted: " + reason);
     }
 
     @Override
-    public void skippedMount(String folder) {
-        if (purpose == Purpose.PLAN && !plannedAsFolder(folder)) {
+    public void onMountSkipped(String folder) {
+        if (purpose == Purpose.PLAN && !handleLinkedFolder(folder)) {
             tally.addFailure(folder + " is left out: another file system is mounted there");
         }
     }
 
     @Override
-    public void unreadable(String folder, String reason) {
+    public void onUnreadable(String folder, String reason) {
         if (purpose != Purpose.LOOK) {
             tally.addFailure(folder + " is left out: " + reason);
         }

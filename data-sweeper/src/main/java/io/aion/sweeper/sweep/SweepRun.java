@@ -17,59 +17,59 @@ import java.util.function.IntPredicate;
  * them.
  *
  * @param home AION's home folder
- * @param set the deletion rules
- * @param due selects the rules to apply, by index
- * @param kept the files that operators have protected from deletion
- * @param users tells whether a kanban, a database or a process still needs a file
- * @param ended whether to stop after the current file
- * @param hurryAbove disk usage above which the sweep runs at full speed. Below it, the sweep is throttled while kanban
+ * @param ruleSet the deletion rules
+ * @param isDue selects the rules to apply, by index
+ * @param keptFiles the files that operators have protected from deletion
+ * @param inUseChecker tells whether a kanban, a database or a process still needs a file
+ * @param isCancelled whether to stop after the current file
+ * @param fullSpeedPercent disk usage above which the sweep runs at full speed. Below it, the sweep is throttled while kanban
  *     are flowing. 0 disables throttling
  */
 record SweepRun(
         Path home,
-        RuleSet set,
-        IntPredicate due,
+        RuleSet ruleSet,
+        IntPredicate isDue,
         SweepTime now,
-        KeptFiles kept,
-        FileUsers users,
-        BooleanSupplier ended,
-        double hurryAbove) {
+        KeptFiles keptFiles,
+        InUseChecker inUseChecker,
+        BooleanSupplier isCancelled,
+        double fullSpeedPercent) {
 
     /** Sweeps the disks, with low priority unless a disk is full. */
-    Tally run(SweepPass.Purpose purpose, List<Volume> disks) {
-        return isDiskFull() ? sweepAll(purpose, disks) : LowPriorityThread.call(() -> sweepAll(purpose, disks));
+    SweepTally run(SweepPass.Purpose purpose, List<Volume> volumes) {
+        return isDiskFull() ? sweepAll(purpose, volumes) : LowPriorityThread.call(() -> sweepAll(purpose, volumes));
     }
 
     /** Checks the current usage, because a disk can fill up during a throttled sweep. */
     private boolean isDiskFull() {
-        return Volume.usedPercent(home) > hurryAbove;
+        return Volume.quickUsedPercent(home) > fullSpeedPercent;
     }
 
     /** Returns whether to skip throttling, because no kanban are flowing or the disk is full. */
-    boolean runsAtFullSpeed() {
-        return !users.waiting().busy() || isDiskFull();
+    boolean shouldRunAtFullSpeed() {
+        return !inUseChecker.kanbanFiles().isBusy() || isDiskFull();
     }
 
-    private Tally sweepAll(SweepPass.Purpose purpose, List<Volume> disks) {
-        Tally tally = new Tally();
-        for (Volume disk : disks) {
-            walk(disk, decide(disk), purpose, tally);
+    private SweepTally sweepAll(SweepPass.Purpose purpose, List<Volume> volumes) {
+        SweepTally tally = new SweepTally();
+        for (Volume volume : volumes) {
+            walk(volume, decide(volume), purpose, tally);
         }
         return tally;
     }
 
-    private SweepDecision decide(Volume disk) {
-        SweepDecision decision = new SweepDecision(set.rules(), due, disk.need(), now);
-        while (decision.needsPass() && !ended.getAsBoolean()) {
-            walk(disk, decision, SweepPass.Purpose.LOOK, new Tally());
+    private SweepDecision decide(Volume volume) {
+        SweepDecision decision = new SweepDecision(ruleSet.rules(), isDue, volume.spaceToFree(), now);
+        while (decision.needsPass() && !isCancelled.getAsBoolean()) {
+            walk(volume, decision, SweepPass.Purpose.LOOK, new SweepTally());
             decision.endPass();
         }
         return decision;
     }
 
-    private void walk(Volume disk, SweepDecision decision, SweepPass.Purpose purpose, Tally tally) {
-        TreeWalker<SweepPass.FolderContext> tree =
-                new TreeWalker<>(new SweepPass(this, decision, disk.links(), purpose, tally));
-        disk.folders().forEach(folder -> tree.walk(disk.links().root(home, folder), folder));
+    private void walk(Volume volume, SweepDecision decision, SweepPass.Purpose purpose, SweepTally tally) {
+        TreeWalker<SweepPass.FolderContext> walker =
+                new TreeWalker<>(new SweepPass(this, decision, volume.links(), purpose, tally));
+        volume.folders().forEach(folder -> walker.walk(volume.links().startPath(home, folder), folder));
     }
 }

@@ -12,9 +12,9 @@ import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.rules.RuleSet;
 import io.aion.sweeper.rules.SweepRule;
 import io.aion.sweeper.rules.SweepTime;
-import io.aion.sweeper.rules.Timetable;
+import io.aion.sweeper.rules.SweepTimetable;
 import io.aion.sweeper.tables.DatabasePaths;
-import io.aion.sweeper.tables.Tables;
+import io.aion.sweeper.tables.IgnoreTableReader;
 import io.aion.sweeper.waiting.FilesInUse;
 import io.aion.sweeper.watch.DataPaths;
 import io.aion.time.SteadyClock;
@@ -51,36 +51,36 @@ public final class Sweeper implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Sweeper.class);
 
     /** The folder in AION's home that has one file per secret. */
-    public static final String SECRETS = "secrets";
+    public static final String SECRETS_DIR = "secrets";
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final int QUICK_CHECKS = 10;
+    private static final int QUICK_CHECKS_PER_CHECK = 10;
 
     private final Path home;
     private final SweepSettings settings;
-    private final RulesSource source;
-    private final KeptFiles kept;
-    private final FilesInUse inUse;
-    private final Tables tables;
-    private final History history;
+    private final RulesSource rulesSource;
+    private final KeptFiles keptFiles;
+    private final FilesInUse filesInUse;
+    private final IgnoreTableReader tableReader;
+    private final SweepHistory history;
     private final Clock clock;
-    private final SteadyClock steady;
+    private final SteadyClock steadyClock;
     private final SweepClock sweepClock;
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("data-sweeper").factory());
-    private final AtomicLong files = new AtomicLong();
-    private final AtomicLong bytes = new AtomicLong();
-    private volatile Tally lastTally = new Tally();
+    private final AtomicLong deletedFiles = new AtomicLong();
+    private final AtomicLong deletedBytes = new AtomicLong();
+    private volatile SweepTally lastTally = new SweepTally();
 
     /** Tracks which rules are due. Only the sweeper's thread uses this field and the next three. */
-    private final Timetable timetable = new Timetable(ZoneId.systemDefault());
+    private final SweepTimetable timetable = new SweepTimetable(ZoneId.systemDefault());
 
-    private final FullDiskPause pause = new FullDiskPause();
+    private final FullDiskPause fullDiskPause = new FullDiskPause();
     /**
      * Whether the last sweep of a full disk deleted nothing. This flag and {@link #lastFailure} suppress repeated
      * warnings.
      */
-    private boolean stuck;
+    private boolean wasUnableToFreeSpace;
 
     private String lastFailure = "";
     private volatile boolean closed;
@@ -90,43 +90,43 @@ public final class Sweeper implements AutoCloseable {
      *
      * @param home AION's home folder
      * @param stateDir folder of the sweeper's state files
-     * @param inUse the files that kanban need
+     * @param filesInUse the files that kanban need
      */
     public Sweeper(
             Path home,
             Path stateDir,
             SweepSettings settings,
-            RulesSource source,
-            KeptFiles kept,
-            FilesInUse inUse,
+            RulesSource rulesSource,
+            KeptFiles keptFiles,
+            FilesInUse filesInUse,
             Clock clock) {
         this.home = home;
         this.settings = settings;
-        this.source = source;
-        this.kept = kept;
-        this.inUse = inUse;
-        this.tables = new Tables(home.resolve(SECRETS), new DataPaths(home));
+        this.rulesSource = rulesSource;
+        this.keptFiles = keptFiles;
+        this.filesInUse = filesInUse;
+        this.tableReader = new IgnoreTableReader(home.resolve(SECRETS_DIR), new DataPaths(home));
         this.clock = clock;
-        this.steady = new SteadyClock(clock);
-        this.history = new History(new AtomicFile(stateDir.resolve("sweeps")));
-        this.sweepClock = new SweepClock(home.resolve(RuleScope.DATA), clock, steady);
+        this.steadyClock = new SteadyClock(clock);
+        this.history = new SweepHistory(new AtomicFile(stateDir.resolve("sweeps")));
+        this.sweepClock = new SweepClock(home.resolve(RuleScope.DATA), clock, steadyClock);
     }
 
     /** Starts the periodic checks. */
     public void start() {
-        long every = settings.every().toMillis();
-        executor.scheduleWithFixedDelay(this::check, every, every, TimeUnit.MILLISECONDS);
+        long intervalMillis = settings.checkInterval().toMillis();
+        executor.scheduleWithFixedDelay(this::check, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
         executor.scheduleWithFixedDelay(
-                this::quickCheck, every / QUICK_CHECKS, every / QUICK_CHECKS, TimeUnit.MILLISECONDS);
+                this::quickCheck, intervalMillis / QUICK_CHECKS_PER_CHECK, intervalMillis / QUICK_CHECKS_PER_CHECK, TimeUnit.MILLISECONDS);
     }
 
     /** Runs a sweep with all rules now. */
     public Future<Swept> sweep() {
         return executor.submit(() -> {
-            source.reload();
-            Swept swept = runSweep(Swept.Cause.asked, ruleSet(), rule -> true, volumes(), sweepClock.now());
-            source.save();
-            return swept;
+            rulesSource.reload();
+            Swept result = runSweep(Swept.Cause.asked, currentRuleSet(), rule -> true, scanVolumes(), sweepClock.now());
+            rulesSource.save();
+            return result;
         });
     }
 
@@ -135,15 +135,15 @@ public final class Sweeper implements AutoCloseable {
      *
      * @param folder relative to AION's home
      * @param recursive whether to include subfolders
-     * @param except names of the files to keep
+     * @param excluded names of the files to keep
      */
-    public Future<Swept> emptyFolder(String folder, boolean recursive, NamePattern except) {
+    public Future<Swept> emptyFolder(String folder, boolean recursive, NamePattern excluded) {
         return executor.submit(() -> {
-            source.reload();
-            RuleSet set = RuleSet.emptying(
-                    folder, recursive, except, source.rules(), settings.payloadKeep(), settings.grace());
-            List<Volume> disks = volumes().stream().map(Volume::withoutNeed).toList();
-            return runSweep(Swept.Cause.asked, set, rule -> rule < set.userRules(), disks, sweepClock.now());
+            rulesSource.reload();
+            RuleSet ruleSet = RuleSet.forEmptyingFolder(
+                    folder, recursive, excluded, rulesSource.rules(), settings.payloadMinAge(), settings.minAge());
+            List<Volume> volumes = scanVolumes().stream().map(Volume::withoutSpaceToFree).toList();
+            return runSweep(Swept.Cause.asked, ruleSet, rule -> rule < ruleSet.userRules(), volumes, sweepClock.now());
         });
     }
 
@@ -160,13 +160,13 @@ public final class Sweeper implements AutoCloseable {
     }
 
     /** Returns the number of files deleted since startup. */
-    public long files() {
-        return files.get();
+    public long deletedFiles() {
+        return deletedFiles.get();
     }
 
     /** Returns the number of bytes deleted since startup. */
-    public long bytes() {
-        return bytes.get();
+    public long deletedBytes() {
+        return deletedBytes.get();
     }
 
     /** Returns how many files the last sweep kept for the given reason. */
@@ -191,17 +191,17 @@ public final class Sweeper implements AutoCloseable {
     /** Sweeps if a rule is due or a disk is full. Catches exceptions, because they would cancel the schedule. */
     private void check() {
         try {
-            source.reload();
-            RuleSet set = ruleSet();
+            rulesSource.reload();
+            RuleSet ruleSet = currentRuleSet();
             SweepTime now = sweepClock.now();
-            List<Volume> disks = volumes();
-            double used = Volume.fullest(disks);
-            if (used > settings.full() && pause.isOver(used, steady.now())) {
-                sweepFullDisk(set, disks, now, used);
+            List<Volume> volumes = scanVolumes();
+            double usedPercent = Volume.maxUsedPercent(volumes);
+            if (usedPercent > settings.fullPercent() && fullDiskPause.isOver(usedPercent, steadyClock.now())) {
+                sweepFullDisk(ruleSet, volumes, now, usedPercent);
             } else {
-                sweepDueRules(set, disks, now);
+                sweepDueRules(ruleSet, volumes, now);
             }
-            source.save();
+            rulesSource.save();
             if (Files.isDirectory(home.resolve(RuleScope.DATA))) {
                 sweepClock.save(now);
             }
@@ -212,103 +212,103 @@ public final class Sweeper implements AutoCloseable {
 
     /** Checks only the free bytes. This is cheap enough to run often, and a disk can fill quickly. */
     private void quickCheck() {
-        double used = Volume.usedPercent(home);
-        if (used > settings.full() && pause.isOver(used, steady.now())) {
+        double usedPercent = Volume.quickUsedPercent(home);
+        if (usedPercent > settings.fullPercent() && fullDiskPause.isOver(usedPercent, steadyClock.now())) {
             check();
         }
     }
 
-    private void sweepFullDisk(RuleSet set, List<Volume> disks, SweepTime now, double used) {
-        Swept swept = runSweep(Swept.Cause.full, set, rule -> true, disks, now);
+    private void sweepFullDisk(RuleSet ruleSet, List<Volume> volumes, SweepTime now, double usedPercent) {
+        Swept result = runSweep(Swept.Cause.full, ruleSet, rule -> true, volumes, now);
         // Pause for at least ten times the sweep's duration, so that sweeps do not keep the disk busy.
-        Duration shortest = Duration.ofMillis(Math.max(settings.pause().toMillis(), 10 * swept.millis()));
-        pause.begin(used, steady.now().plus(shortest));
-        if (swept.files() == 0 && !stuck) {
+        Duration minPause = Duration.ofMillis(Math.max(settings.fullDiskPause().toMillis(), 10 * result.millis()));
+        fullDiskPause.start(usedPercent, steadyClock.now().plus(minPause));
+        if (result.files() == 0 && !wasUnableToFreeSpace) {
             log.warn("the disk of {} is full, and no file may go; 'aionctl sweep plan' says why", home);
         }
-        stuck = swept.files() == 0;
+        wasUnableToFreeSpace = result.files() == 0;
     }
 
-    private void sweepDueRules(RuleSet set, List<Volume> disks, SweepTime now) {
-        Set<Integer> due = timetable.due(set.rules().subList(0, set.userRules()), clock.instant(), steady.now());
-        if (!due.isEmpty()) {
-            List<Volume> notFull = disks.stream().map(Volume::withoutNeed).toList();
-            runSweep(Swept.Cause.rule, set, due::contains, notFull, now);
+    private void sweepDueRules(RuleSet ruleSet, List<Volume> volumes, SweepTime now) {
+        Set<Integer> dueRules = timetable.dueRules(ruleSet.rules().subList(0, ruleSet.userRules()), clock.instant(), steadyClock.now());
+        if (!dueRules.isEmpty()) {
+            List<Volume> withoutSpaceToFree = volumes.stream().map(Volume::withoutSpaceToFree).toList();
+            runSweep(Swept.Cause.rule, ruleSet, dueRules::contains, withoutSpaceToFree, now);
         }
     }
 
-    private Swept runSweep(Swept.Cause cause, RuleSet set, IntPredicate due, List<Volume> disks, SweepTime now) {
-        Instant begin = steady.now();
-        Instant at = clock.instant();
+    private Swept runSweep(Swept.Cause cause, RuleSet ruleSet, IntPredicate isDue, List<Volume> volumes, SweepTime now) {
+        Instant monotonicStart = steadyClock.now();
+        Instant startedAt = clock.instant();
         // The last argument of newRun is the disk usage above which the sweep runs at full speed. A sweep of a full
         // disk passes 0, so it is never throttled.
-        Tally tally = newRun(set, due, now, databasePaths(set, due), cause == Swept.Cause.full ? 0 : settings.full())
-                .run(SweepPass.Purpose.DELETE, disks);
+        SweepTally tally = newRun(ruleSet, isDue, now, readDatabasePaths(ruleSet, isDue), cause == Swept.Cause.full ? 0 : settings.fullPercent())
+                .run(SweepPass.Purpose.DELETE, volumes);
         timetable.markRun(
-                IntStream.range(0, set.userRules())
-                        .filter(due)
-                        .mapToObj(set.rules()::get)
+                IntStream.range(0, ruleSet.userRules())
+                        .filter(isDue)
+                        .mapToObj(ruleSet.rules()::get)
                         .toList(),
-                steady.now());
+                steadyClock.now());
         lastTally = tally;
-        files.addAndGet(tally.files());
-        bytes.addAndGet(tally.bytes());
-        long millis = Duration.between(begin, steady.now()).toMillis();
-        Swept swept = new Swept(at, cause, tally.files(), tally.bytes(), millis, tally.failed(), tally.troubles());
-        report(swept);
-        return swept;
+        deletedFiles.addAndGet(tally.deletedFiles());
+        deletedBytes.addAndGet(tally.deletedBytes());
+        long millis = Duration.between(monotonicStart, steadyClock.now()).toMillis();
+        Swept result = new Swept(startedAt, cause, tally.deletedFiles(), tally.deletedBytes(), millis, tally.failureCount(), tally.failureMessages());
+        report(result);
+        return result;
     }
 
-    private void report(Swept swept) {
-        if (swept.notable()) {
-            history.add(swept);
+    private void report(Swept result) {
+        if (result.belongsInHistory()) {
+            history.add(result);
         }
-        if (swept.files() > 0) {
-            log.info("deleted {} files with {} bytes in {} ms", swept.files(), swept.bytes(), swept.millis());
+        if (result.files() > 0) {
+            log.info("deleted {} files with {} bytes in {} ms", result.files(), result.bytes(), result.millis());
         }
-        String first = swept.troubles().isEmpty() ? "" : swept.troubles().getFirst();
-        if (!first.isEmpty() && !first.equals(lastFailure)) {
-            log.warn("{} files or folders could not be swept: {}", swept.failed(), first);
+        String firstFailure = result.troubles().isEmpty() ? "" : result.troubles().getFirst();
+        if (!firstFailure.isEmpty() && !firstFailure.equals(lastFailure)) {
+            log.warn("{} files or folders could not be swept: {}", result.failed(), firstFailure);
         }
-        lastFailure = first;
+        lastFailure = firstFailure;
     }
 
-    private SweepRun newRun(RuleSet set, IntPredicate due, SweepTime now, DatabasePaths listed, double hurryAbove) {
+    private SweepRun newRun(RuleSet ruleSet, IntPredicate isDue, SweepTime now, DatabasePaths databasePaths, double fullSpeedPercent) {
         return new SweepRun(
-                home, set, due, now, kept, new FileUsers(inUse, new OpenFiles(), listed), () -> closed, hurryAbove);
+                home, ruleSet, isDue, now, keptFiles, new InUseChecker(filesInUse, new OpenFiles(), databasePaths), () -> closed, fullSpeedPercent);
     }
 
     /**
      * Reads the paths that the user's database protects, if a user rule is due. Each sweep reads them again, so that
      * newly listed files are protected.
      */
-    private DatabasePaths databasePaths(RuleSet set, IntPredicate due) {
-        boolean needed = IntStream.range(0, set.userRules()).anyMatch(due);
-        return source.database().filter(database -> needed).map(tables::read).orElse(DatabasePaths.NOTHING);
+    private DatabasePaths readDatabasePaths(RuleSet ruleSet, IntPredicate isDue) {
+        boolean isUserRuleDue = IntStream.range(0, ruleSet.userRules()).anyMatch(isDue);
+        return rulesSource.database().filter(database -> isUserRuleDue).map(tableReader::read).orElse(DatabasePaths.EMPTY);
     }
 
     private synchronized SweepPlan buildPlan() {
-        source.reload();
-        RuleSet set = ruleSet();
+        rulesSource.reload();
+        RuleSet ruleSet = currentRuleSet();
         SweepTime now = sweepClock.now();
-        List<Volume> disks = volumes();
-        DatabasePaths listed = databasePaths(set, rule -> true);
-        Tally tally = newRun(set, rule -> true, now, listed, settings.full()).run(SweepPass.Purpose.PLAN, disks);
+        List<Volume> volumes = scanVolumes();
+        DatabasePaths databasePaths = readDatabasePaths(ruleSet, rule -> true);
+        SweepTally tally = newRun(ruleSet, rule -> true, now, databasePaths, settings.fullPercent()).run(SweepPass.Purpose.PLAN, volumes);
         return new SweepPlan(
-                disks.stream().map(Volume::toView).toList(),
-                tally.lines(set.rules().stream().map(SweepRule::name).toList(), set.userRules()),
-                source.faults().stream().map(Fault::toString).toList(),
-                tally.troubles(),
-                Stream.of(now.hasJumped() ? SweepClock.JUMP_NOTE : "", inUse.note(), listed.note())
+                volumes.stream().map(Volume::toView).toList(),
+                tally.planLines(ruleSet.rules().stream().map(SweepRule::name).toList(), ruleSet.userRules()),
+                rulesSource.faults().stream().map(Fault::toString).toList(),
+                tally.failureMessages(),
+                Stream.of(now.hasJumped() ? SweepClock.JUMP_NOTE : "", filesInUse.note(), databasePaths.note())
                         .filter(note -> !note.isEmpty())
                         .collect(Collectors.joining("\n")));
     }
 
-    private List<Volume> volumes() {
-        return Volume.scan(home, settings.full(), settings.enough());
+    private List<Volume> scanVolumes() {
+        return Volume.scan(home, settings.fullPercent(), settings.targetPercent());
     }
 
-    private RuleSet ruleSet() {
-        return new RuleSet(source.rules(), settings.payloadKeep(), settings.grace());
+    private RuleSet currentRuleSet() {
+        return new RuleSet(rulesSource.rules(), settings.payloadMinAge(), settings.minAge());
     }
 }

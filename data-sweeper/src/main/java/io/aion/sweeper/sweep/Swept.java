@@ -33,12 +33,12 @@ public record Swept(Instant at, Cause cause, long files, long bytes, long millis
         troubles = List.copyOf(troubles);
     }
 
-    boolean notable() {
+    boolean belongsInHistory() {
         return files > 0 || cause == Cause.asked;
     }
 
     /** Formats a line for the history file. Omits the failures, because they contain file names. */
-    String line() {
+    String toLine() {
         return String.join(
                 "\t",
                 at.toString(),
@@ -49,7 +49,7 @@ public record Swept(Instant at, Cause cause, long files, long bytes, long millis
                 Long.toString(failed));
     }
 
-    static Optional<Swept> of(String line) {
+    static Optional<Swept> parseLine(String line) {
         String[] parts = line.split("\t");
         try {
             return Optional.of(new Swept(

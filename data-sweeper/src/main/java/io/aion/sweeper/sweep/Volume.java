@@ -1,11 +1,11 @@
 package io.aion.sweeper.sweep;
 
-import io.aion.sweeper.files.Disk;
+import io.aion.sweeper.files.DiskMeter;
 import io.aion.sweeper.files.LinkedFolders;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.rules.RuleSet;
 import io.aion.sweeper.rules.SpaceToFree;
-import io.aion.sweeper.rules.Usage;
+import io.aion.sweeper.rules.DiskUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,22 +21,22 @@ import org.slf4j.LoggerFactory;
  * A file system that holds folders in which the sweeper deletes old files.
  *
  * @param folders the folders, relative to AION's home
- * @param need the space to free on this file system
+ * @param spaceToFree the space to free on this file system
  * @param links all instance folders that are links or mounts, including those on other file systems
  */
-record Volume(List<String> folders, Usage usage, SpaceToFree need, LinkedFolders links) {
+record Volume(List<String> folders, DiskUsage usage, SpaceToFree spaceToFree, LinkedFolders links) {
 
     private static final Logger log = LoggerFactory.getLogger(Volume.class);
-    private static final List<String> ROOTS = List.of(RuleScope.DATA, RuleSet.RUN);
+    private static final List<String> ROOTS = List.of(RuleScope.DATA, RuleSet.RUN_DIR);
 
     /**
      * Groups the swept folders by file system. {@code Data}, {@code run} and each of the {@link LinkedFolders} may be
      * on a different disk.
      *
-     * @param full usage, in percent, above which space must be freed
-     * @param enough the target usage in percent
+     * @param fullPercent usage, in percent, above which space must be freed
+     * @param targetPercent the target usage in percent
      */
-    static List<Volume> scan(Path home, double full, double enough) {
+    static List<Volume> scan(Path home, double fullPercent, double targetPercent) {
         Map<Object, List<String>> byDevice = new LinkedHashMap<>();
         LinkedFolders links = LinkedFolders.scan(home);
         for (String folder :
@@ -55,8 +55,8 @@ record Volume(List<String> folders, Usage usage, SpaceToFree need, LinkedFolders
         }
         return byDevice.values().stream()
                 .map(folders -> {
-                    Usage usage = new Disk(home.resolve(folders.getFirst())).usage();
-                    return new Volume(folders, usage, usage.spaceToFree(full, enough), links);
+                    DiskUsage usage = new DiskMeter(home.resolve(folders.getFirst())).usage();
+                    return new Volume(folders, usage, usage.spaceToFree(fullPercent, targetPercent), links);
                 })
                 .toList();
     }
@@ -65,29 +65,29 @@ record Volume(List<String> folders, Usage usage, SpaceToFree need, LinkedFolders
      * Returns the percentage of used bytes on the fullest disk. Ignores linked folders, so that a sweep can afford to
      * call this for each batch of files.
      */
-    static double usedPercent(Path home) {
+    static double quickUsedPercent(Path home) {
         return ROOTS.stream()
                 .mapToDouble(
-                        folder -> new Disk(home.resolve(folder)).bytesOnly().used())
+                        folder -> new DiskMeter(home.resolve(folder)).usageWithoutInodes().usedBytesPercent())
                 .max()
                 .orElse(0);
     }
 
     /** Returns the highest percentage of used bytes or inodes among the disks. */
-    static double fullest(List<Volume> disks) {
-        return disks.stream().mapToDouble(disk -> disk.usage().fullest()).max().orElse(0);
+    static double maxUsedPercent(List<Volume> volumes) {
+        return volumes.stream().mapToDouble(volume -> volume.usage().maxUsedPercent()).max().orElse(0);
     }
 
     /** Returns a copy that requires no space to be freed. */
-    Volume withoutNeed() {
-        return new Volume(folders, usage, SpaceToFree.NOTHING, links);
+    Volume withoutSpaceToFree() {
+        return new Volume(folders, usage, SpaceToFree.NONE, links);
     }
 
     SweepPlan.Fullness toView() {
-        return new SweepPlan.Fullness(folders, rounded(usage.used()), rounded(usage.usedInodes()), usage.freeBytes());
+        return new SweepPlan.Fullness(folders, roundToTenth(usage.usedBytesPercent()), roundToTenth(usage.usedInodesPercent()), usage.freeBytes());
     }
 
-    private static double rounded(double percent) {
+    private static double roundToTenth(double percent) {
         return Math.round(percent * 10) / 10.0;
     }
 }

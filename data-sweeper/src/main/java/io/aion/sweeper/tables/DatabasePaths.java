@@ -17,15 +17,15 @@ import java.util.regex.Pattern;
 public final class DatabasePaths {
 
     /** Protects no file, and reports no error. */
-    public static final DatabasePaths NOTHING = unknown("");
+    public static final DatabasePaths EMPTY = unreadable("");
 
     /** The maximum path length on Linux. A longer value cannot match. */
-    private static final int MAX_PATH = 4096;
+    private static final int MAX_PATH_LENGTH = 4096;
 
-    private static final int FILTER_BITS = 18;
+    private static final int PREFILTER_INDEX_BITS = 18;
 
     private final String home;
-    private final long[] hashes;
+    private final long[] sortedHashes;
     /** The distinct lengths of the values. Only substrings of these lengths need to be tested. */
     private final int[] lengths;
     /** A filter that rules out most substrings of a path before they are hashed; see {@link #quickHash}. */
@@ -33,9 +33,9 @@ public final class DatabasePaths {
 
     private final String error;
 
-    private DatabasePaths(String home, long[] hashes, int[] lengths, BitSet prefilter, String error) {
+    private DatabasePaths(String home, long[] sortedHashes, int[] lengths, BitSet prefilter, String error) {
         this.home = home;
-        this.hashes = hashes;
+        this.sortedHashes = sortedHashes;
         this.lengths = lengths;
         this.prefilter = prefilter;
         this.error = error;
@@ -47,7 +47,7 @@ public final class DatabasePaths {
      * @param error the end of the sentence "AION can't see which files ...", in the form "the database ADDRESS names:
      *     REASON"
      */
-    static DatabasePaths unknown(String error) {
+    static DatabasePaths unreadable(String error) {
         return new DatabasePaths("", new long[0], new int[0], new BitSet(), error);
     }
 
@@ -69,34 +69,34 @@ public final class DatabasePaths {
      * @param folder relative to AION's home
      */
     public boolean protectsFolder(String folder) {
-        return hashes.length > 0 && containsValue(absolute(folder), 0);
+        return sortedHashes.length > 0 && containsValue(absolutePath(folder), 0);
     }
 
     /**
      * Returns whether a file is protected. Assumes that its {@linkplain #protectsFolder folder} is not protected as a whole.
      */
     public boolean protectsFile(String folder, String name) {
-        if (hashes.length == 0) {
+        if (sortedHashes.length == 0) {
             return false;
         }
-        String prefix = absolute(folder);
+        String prefix = absolutePath(folder);
         return containsValue(prefix + UnicodeNames.composed(name), prefix.length());
     }
 
-    private String absolute(String folder) {
+    private String absolutePath(String folder) {
         return UnicodeNames.composed(home + "/" + folder + "/");
     }
 
     /**
      * Returns whether the path contains any value.
      *
-     * @param checked the length of a prefix that is already known to contain no value
+     * @param checkedLength the length of a prefix that is already known to contain no value
      */
-    private boolean containsValue(String path, int checked) {
+    private boolean containsValue(String path, int checkedLength) {
         for (int length : lengths) {
-            for (int end = Math.max(length, checked + 1); end <= path.length(); end++) {
+            for (int end = Math.max(length, checkedLength + 1); end <= path.length(); end++) {
                 if (prefilter.get(quickHash(path, end - length, end))
-                        && Arrays.binarySearch(hashes, PathHash.of(path.substring(end - length, end))) >= 0) {
+                        && Arrays.binarySearch(sortedHashes, PathHash.of(path.substring(end - length, end))) >= 0) {
                     return true;
                 }
             }
@@ -111,27 +111,27 @@ public final class DatabasePaths {
     private static int quickHash(String text, int begin, int end) {
         int mixed = ((end - begin) * 8191 + text.charAt(begin)) * 8191 + text.charAt(end - 1);
         // Multiplicative hashing: the top bits of the product are the index.
-        return mixed * 0x9E3779B1 >>> Integer.SIZE - FILTER_BITS;
+        return mixed * 0x9E3779B1 >>> Integer.SIZE - PREFILTER_INDEX_BITS;
     }
 
     /** Collects the values of the tables. */
-    static final class Collector {
+    static final class Builder {
 
         private static final int INITIAL_SIZE = 4096;
-        private static final Pattern SUPERFLUOUS = Pattern.compile("/(\\.?/)+");
+        private static final Pattern REDUNDANT_SEPARATORS = Pattern.compile("/(\\.?/)+");
 
-        private final int limit;
+        private final int maxValues;
         private final Path home;
-        private final FileReferences data;
+        private final FileReferences references;
         private final BitSet lengths = new BitSet();
         private final BitSet prefilter = new BitSet();
         private long[] hashes = new long[INITIAL_SIZE];
         private int size;
 
-        Collector(int limit, Path home, FileReferences data) {
-            this.limit = limit;
+        Builder(int maxValues, Path home, FileReferences references) {
+            this.maxValues = maxValues;
             this.home = home;
-            this.data = data;
+            this.references = references;
         }
 
         /**
@@ -139,19 +139,19 @@ public final class DatabasePaths {
          * protects every file.
          */
         boolean add(String value) {
-            String part = UnicodeNames.composed(normalize(value));
-            if (part.isEmpty() || part.length() > MAX_PATH) {
+            String normalized = UnicodeNames.composed(normalize(value));
+            if (normalized.isEmpty() || normalized.length() > MAX_PATH_LENGTH) {
                 return true;
             }
-            if (size == limit) {
+            if (size == maxValues) {
                 return false;
             }
             if (size == hashes.length) {
-                hashes = Arrays.copyOf(hashes, Math.min(limit, size + size / 2));
+                hashes = Arrays.copyOf(hashes, Math.min(maxValues, size + size / 2));
             }
-            hashes[size++] = PathHash.of(part);
-            lengths.set(part.length());
-            prefilter.set(quickHash(part, 0, part.length()));
+            hashes[size++] = PathHash.of(normalized);
+            lengths.set(normalized.length());
+            prefilter.set(quickHash(normalized, 0, normalized.length()));
             return true;
         }
 
@@ -163,16 +163,16 @@ public final class DatabasePaths {
 
         /** Normalizes a value, and removes the folders above {@code Data}, whose names differ in a container. */
         private String normalize(String value) {
-            Optional<String> known = value.startsWith("/") ? data.inData(value) : Optional.empty();
-            if (known.isPresent()) {
+            Optional<String> dataPath = value.startsWith("/") ? references.toDataPath(value) : Optional.empty();
+            if (dataPath.isPresent()) {
                 // Keep a trailing slash, or camera_1/ would also match camera_10.
-                return known.get() + (value.endsWith("/") ? "/" : "");
+                return dataPath.get() + (value.endsWith("/") ? "/" : "");
             }
             // Collapse "//" and "/./", and drop everything before "/Data/" or a leading dot. For example,
             // "/mnt/Data/a.jpg" becomes "/Data/a.jpg", and "./a.jpg" becomes "/a.jpg".
-            String path = SUPERFLUOUS.matcher(value).replaceAll("/");
-            int folder = path.startsWith("Data/") ? -1 : (path + "/").indexOf("/Data/");
-            return path.substring(folder >= 0 ? folder : path.startsWith("./") ? 1 : 0);
+            String path = REDUNDANT_SEPARATORS.matcher(value).replaceAll("/");
+            int dataStart = path.startsWith("Data/") ? -1 : (path + "/").indexOf("/Data/");
+            return path.substring(dataStart >= 0 ? dataStart : path.startsWith("./") ? 1 : 0);
         }
     }
 }

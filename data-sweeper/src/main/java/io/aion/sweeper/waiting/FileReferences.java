@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * Extracts the paths that a kanban refers to, relative to AION's home. Containers may mount the data folder elsewhere,
  * so any path segment named {@code Data} counts as that folder.
  *
- * @param data the paths under which this process sees the data folder
- * @param links maps each folder that is linked to another disk, such as {@code Data/camera_1}, to its real path
+ * @param dataFolders the paths under which this process sees the data folder
+ * @param linkTargets maps each folder that is linked to another disk, such as {@code Data/camera_1}, to its real path
  */
-public record FileReferences(List<Path> data, Map<String, Path> links) {
+public record FileReferences(List<Path> dataFolders, Map<String, Path> linkTargets) {
 
     /**
      * The depth of {@code Data/<instance>}. A {@code dataPath} of this depth is only the sender's default folder, so it
@@ -29,27 +29,27 @@ public record FileReferences(List<Path> data, Map<String, Path> links) {
     private static final int INSTANCE_DEPTH = 2;
 
     /** Creates an instance without linked folders. */
-    public FileReferences(List<Path> data) {
-        this(data, Map.of());
+    public FileReferences(List<Path> dataFolders) {
+        this(dataFolders, Map.of());
     }
 
     /**
      * Returns all files and folders that the kanban refers to.
      *
-     * @param instance the sender's folder in {@code Data}, used as the base if {@code dataPath} is empty; empty if
+     * @param instanceFolder the sender's folder in {@code Data}, used as the base if {@code dataPath} is empty; empty if
      *     unknown
      */
-    public Set<String> pathsOf(Kanban kanban, String instance) {
+    public Set<String> pathsOf(Kanban kanban, String instanceFolder) {
         Set<String> paths = new LinkedHashSet<>();
-        String folder = kanban.dataPath().isEmpty() ? instance : kanban.dataPath();
+        String baseFolder = kanban.dataPath().isEmpty() ? instanceFolder : kanban.dataPath();
         for (String file : kanban.fileList()) {
-            inData(file).ifPresent(paths::add);
-            if (!file.isEmpty() && !file.startsWith("/") && !folder.isEmpty()) {
-                resolve(folder + "/" + file).forEach(paths::add);
+            toDataPath(file).ifPresent(paths::add);
+            if (!file.isEmpty() && !file.startsWith("/") && !baseFolder.isEmpty()) {
+                candidatePaths(baseFolder + "/" + file).forEach(paths::add);
             }
         }
         if (kanban.fileList().isEmpty()) {
-            resolve(kanban.dataPath())
+            candidatePaths(kanban.dataPath())
                     .filter(path -> Path.of(path).getNameCount() > INSTANCE_DEPTH)
                     .forEach(paths::add);
         }
@@ -67,34 +67,34 @@ public record FileReferences(List<Path> data, Map<String, Path> links) {
      * Returns the possible meanings of a path, in the form {@code Data/...}. A relative path is also resolved against
      * {@code Data}, unless it starts with {@code Data/}.
      */
-    private Stream<String> resolve(String path) {
-        Stream<String> named = inData(path).stream();
+    private Stream<String> candidatePaths(String path) {
+        Stream<String> asGiven = toDataPath(path).stream();
         return path.startsWith("/") || path.startsWith(RuleScope.DATA + "/")
-                ? named
-                : Stream.concat(named, inData(RuleScope.DATA + "/" + path).stream());
+                ? asGiven
+                : Stream.concat(asGiven, toDataPath(RuleScope.DATA + "/" + path).stream());
     }
 
     /** Converts a path to the form {@code Data/...}. Returns empty for a path outside {@code Data}. */
-    public Optional<String> inData(String text) {
+    public Optional<String> toDataPath(String text) {
         try {
             Path path = Path.of(text).normalize();
-            for (Map.Entry<String, Path> link : links.entrySet()) {
+            for (Map.Entry<String, Path> link : linkTargets.entrySet()) {
                 if (path.startsWith(link.getValue())) {
                     return Optional.of(Path.of(link.getKey())
                             .resolve(link.getValue().relativize(path))
                             .toString());
                 }
             }
-            for (Path folder : data) {
+            for (Path folder : dataFolders) {
                 if (path.startsWith(folder)) {
                     return Optional.of(underData(folder.relativize(path).toString()));
                 }
             }
             for (int i = 0; i < path.getNameCount(); i++) {
                 if (path.getName(i).toString().equals(RuleScope.DATA)) {
-                    boolean last = i + 1 == path.getNameCount();
+                    boolean isLastSegment = i + 1 == path.getNameCount();
                     return Optional.of(underData(
-                            last ? "" : path.subpath(i + 1, path.getNameCount()).toString()));
+                            isLastSegment ? "" : path.subpath(i + 1, path.getNameCount()).toString()));
                 }
             }
         } catch (InvalidPathException e) {

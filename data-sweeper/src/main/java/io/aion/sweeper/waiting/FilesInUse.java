@@ -11,16 +11,16 @@ public interface FilesInUse {
     /**
      * Returns why a file or folder is needed, or an empty string if no known kanban refers to it.
      *
-     * @param path the hash of its path, from {@link PathHash}
+     * @param pathHash the hash of its path, from {@link PathHash}
      */
-    String useReason(long path);
+    String useReason(long pathHash);
 
     /**
      * Returns why AION cannot tell whether a file is needed, or an empty string if it can.
      *
-     * @param written when the file was written, in epoch milliseconds
+     * @param writtenAt when the file was written, in epoch milliseconds
      */
-    String unknownReason(long written);
+    String uncertaintyReason(long writtenAt);
 
     /**
      * Returns the latest time at which a kanban may have needed a path, in epoch milliseconds, or 0 if no use is
@@ -28,12 +28,12 @@ public interface FilesInUse {
      * because every file counts as used during that time. Call this after {@link #useReason}, so that a use that ends
      * between the calls is not missed.
      */
-    default long lastUse(long path) {
+    default long lastUse(long pathHash) {
         return 0;
     }
 
     /** Returns whether kanban are currently flowing. */
-    default boolean busy() {
+    default boolean isBusy() {
         return false;
     }
 

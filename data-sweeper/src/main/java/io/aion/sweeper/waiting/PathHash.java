@@ -17,8 +17,8 @@ public final class PathHash {
     }
 
     /** Returns the hash of an entry, given the hash of its folder. */
-    public static long child(long folder, String name) {
-        return append(append(folder, "/"), name);
+    public static long child(long folderHash, String name) {
+        return append(append(folderHash, "/"), name);
     }
 
     private static long append(long hash, String text) {

@@ -6,57 +6,57 @@ package io.aion.sweeper.waiting;
  * <p>The watermark advances when the queue is empty. For a FIFO queue, it also advances by counting. For example, if a
  * reference sample shows 100 messages, these are gone once 100 more messages have left.
  *
- * <p>Times are in milliseconds. RabbitMQ's statistics may be up to {@link Delays#stale} old, so the watermark stays
+ * <p>Times are in milliseconds. RabbitMQ's statistics may be up to {@link SafetyMargins#statisticsLagMillis} old, so the watermark stays
  * that far behind the sample from which it is derived.
  */
 final class QueueWatermark {
 
-    private final Delays delays;
+    private final SafetyMargins margins;
     /**
-     * A new value stays pending for {@link Delays#hold}, because a message that has left may still be redelivered, or
+     * A new value stays pending for {@link SafetyMargins#releaseDelayMillis}, because a message that has left may still be redelivered, or
      * be on its way to the dead-letter queue.
      */
     private long watermark = Long.MIN_VALUE;
 
-    private long pending = Long.MIN_VALUE;
+    private long pendingWatermark = Long.MIN_VALUE;
     private long pendingSince = Long.MIN_VALUE;
 
     /** The time of the reference sample, or {@link Long#MIN_VALUE} if there is none. */
-    private long markAt = Long.MIN_VALUE;
+    private long referenceTime = Long.MIN_VALUE;
     /** The number of messages in the queue at the reference sample. */
-    private long markDepth;
+    private long referenceDepth;
     /** The queue's count of departed messages, read shortly after the reference sample; -1 until then. */
-    private long markLeft = -1;
+    private long departedBaseline = -1;
 
-    QueueWatermark(Delays delays) {
-        this.delays = delays;
+    QueueWatermark(SafetyMargins margins) {
+        this.margins = margins;
     }
 
     /**
      * Processes a sample of the queue's statistics.
      *
-     * @param empty whether the queue is confirmed to be empty
+     * @param isEmpty whether the queue is confirmed to be empty
      */
-    void update(long now, QueueCount count, boolean empty) {
+    void update(long now, QueueCount count, boolean isEmpty) {
         applyPending(now);
-        if (empty) {
-            markAt = Long.MIN_VALUE;
-            propose(now - delays.stale(), now);
-        } else if (!count.ordered()) {
-            markAt = Long.MIN_VALUE;
-        } else if (markAt == Long.MIN_VALUE) {
+        if (isEmpty) {
+            referenceTime = Long.MIN_VALUE;
+            propose(now - margins.statisticsLagMillis(), now);
+        } else if (!count.isFifo()) {
+            referenceTime = Long.MIN_VALUE;
+        } else if (referenceTime == Long.MIN_VALUE) {
             // Take a reference sample, unless its depth is 0. That depth is unconfirmed here, and would advance the
             // watermark although no message has left.
-            markAt = count.held() > 0 ? now : Long.MIN_VALUE;
-            markDepth = count.held();
-            markLeft = -1;
-        } else if (markLeft < 0 || count.left() < markLeft) {
+            referenceTime = count.depth() > 0 ? now : Long.MIN_VALUE;
+            referenceDepth = count.depth();
+            departedBaseline = -1;
+        } else if (departedBaseline < 0 || count.departedCount() < departedBaseline) {
             // Take the baseline only from statistics that are newer than the reference sample, so that earlier
             // departures do not count. If the counter has dropped, RabbitMQ has restarted, so take the baseline again.
-            markLeft = now - markAt >= delays.stale() ? count.left() : -1;
-        } else if (count.left() - markLeft >= markDepth) {
-            propose(markAt - delays.stale(), now);
-            markAt = Long.MIN_VALUE;
+            departedBaseline = now - referenceTime >= margins.statisticsLagMillis() ? count.departedCount() : -1;
+        } else if (count.departedCount() - departedBaseline >= referenceDepth) {
+            propose(referenceTime - margins.statisticsLagMillis(), now);
+            referenceTime = Long.MIN_VALUE;
         }
     }
 
@@ -66,16 +66,16 @@ final class QueueWatermark {
     }
 
     /** Schedules a new watermark, unless one is already pending. */
-    private void propose(long before, long now) {
+    private void propose(long newWatermark, long now) {
         if (pendingSince == Long.MIN_VALUE) {
-            pending = before;
+            pendingWatermark = newWatermark;
             pendingSince = now;
         }
     }
 
     private void applyPending(long now) {
-        if (pendingSince != Long.MIN_VALUE && now - pendingSince >= delays.hold()) {
-            watermark = Math.max(watermark, pending);
+        if (pendingSince != Long.MIN_VALUE && now - pendingSince >= margins.releaseDelayMillis()) {
+            watermark = Math.max(watermark, pendingWatermark);
             pendingSince = Long.MIN_VALUE;
         }
     }

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 public final class TargetQueues {
 
     private final long graceMillis;
-    private ServicesFile file = ServicesFile.empty();
-    private InstanceRoutes routes = InstanceRoutes.of(file);
-    private Set<String> queues = Set.of();
+    private ServicesFile services = ServicesFile.empty();
+    private InstanceRoutes routes = InstanceRoutes.of(services);
+    private Set<String> definedQueues = Set.of();
     private long changedAt = Long.MIN_VALUE;
 
     /**
@@ -32,25 +32,25 @@ public final class TargetQueues {
     }
 
     /** Switches to a new services.yml. Loading the first microservices does not count as a change of routes. */
-    public void update(ServicesFile next, long now) {
-        if (!file.microservices().isEmpty()) {
+    public void update(ServicesFile newServices, long now) {
+        if (!services.microservices().isEmpty()) {
             changedAt = now;
         }
-        file = next;
-        routes = InstanceRoutes.of(next);
-        Set<String> all = new HashSet<>();
-        for (Microservice service : next.microservices().values()) {
-            for (int number = 1; number <= service.scale(); number++) {
+        services = newServices;
+        routes = InstanceRoutes.of(newServices);
+        Set<String> names = new HashSet<>();
+        for (Microservice service : newServices.microservices().values()) {
+            for (int instance = 1; instance <= service.scale(); instance++) {
                 if (service.hasQueue()) {
-                    all.add(Names.beforeQueue(service.name(), number));
+                    names.add(Names.beforeQueue(service.name(), instance));
                 }
                 for (String key : service.nextService().keySet()) {
-                    routes.destinationsOfEntry(service, key, number).forEach(target -> all.add(target.queue()));
+                    routes.destinationsOfEntry(service, key, instance).forEach(target -> names.add(target.queue()));
                 }
             }
         }
-        routes.otherDevices().forEach(device -> all.add(Names.deviceQueue(device)));
-        queues = all;
+        routes.otherDevices().forEach(device -> names.add(Names.deviceQueue(device)));
+        definedQueues = names;
     }
 
     /** Returns when services.yml last changed, or {@link Long#MIN_VALUE} if it has not. */
@@ -59,8 +59,8 @@ public final class TargetQueues {
     }
 
     /** Returns false for an input or device queue that services.yml no longer defines, and true otherwise. */
-    boolean defines(String queue) {
-        return queues.contains(queue)
+    boolean isDefined(String queue) {
+        return definedQueues.contains(queue)
                 || !(queue.startsWith(Names.BEFORE_PREFIX) || queue.startsWith(Names.DEVICE_PREFIX));
     }
 
@@ -72,19 +72,19 @@ public final class TargetQueues {
      * @param key the kanban's parsed routing key
      */
     public Optional<Set<String>> queuesOf(String service, OutputRoutingKey key, long now) {
-        Microservice source = file.microservices().get(service);
-        if (source == null
+        Microservice sender = services.microservices().get(service);
+        if (sender == null
                 || key.number() < 1
-                || key.number() > source.scale()
+                || key.number() > sender.scale()
                 || (changedAt != Long.MIN_VALUE && now - changedAt < graceMillis)) {
             return Optional.empty();
         }
-        if (source.nextService().isEmpty()) {
+        if (sender.nextService().isEmpty()) {
             return Optional.of(Set.of());
         }
         if (!key.device().isEmpty()) {
-            boolean known = routes.otherDevices().contains(key.device());
-            return Optional.of(Set.of(known ? Names.deviceQueue(key.device()) : Names.UNROUTED));
+            boolean isKnownDevice = routes.otherDevices().contains(key.device());
+            return Optional.of(Set.of(isKnownDevice ? Names.deviceQueue(key.device()) : Names.UNROUTED));
         }
         List<Destination> targets = routes.destinations(service, key.connectionKey(), key.number());
         if (targets.isEmpty() && routes.endsFlow(service, key.connectionKey())) {

@@ -13,15 +13,15 @@ import java.util.function.LongConsumer;
  * Indexes the kanban that refer to files and may still be queued, so that the sweeper keeps those files. There is one
  * entry for each kanban, path and queue, stored in parallel arrays of limited size. IDs and paths are hashed.
  *
- * <p>Entries are added from the kanban log, and removed according to the watermarks in {@link Queues}. A queue's
+ * <p>Entries are added from the kanban log, and removed according to the watermarks in {@link QueueTracker}. A queue's
  * watermark is a time: all kanban that arrived before it have left that queue. A kanban that was parked (moved to the
  * queue {@code dead} or {@code unrouted}) still needs its files. Times are monotonic milliseconds.
  *
- * <p>Queues are identified by number. {@link Queues#ONE} stands for exactly one unknown queue, and
- * {@link Queues#ANYWHERE} for any number of them.
+ * <p>Queues are identified by number. {@link QueueTracker#ONE_UNKNOWN_QUEUE} stands for exactly one unknown queue, and
+ * {@link QueueTracker#ANY_QUEUES} for any number of them.
  *
  * <p>Kanban are <em>unseen</em> if the index was full or the kanban log had a gap. One additional entry, with the path
- * {@link #ANY}, stands for all of them.
+ * {@link #ANY_PATH}, stands for all of them.
  */
 public final class WaitingKanbanIndex {
 
@@ -29,41 +29,41 @@ public final class WaitingKanbanIndex {
     static final int MAX_ENTRIES = 390_000;
 
     /** The path hash for unseen kanban, which may refer to any file. */
-    static final long ANY = 0;
+    static final long ANY_PATH = 0;
 
-    private static final int MAX_HANDLED = 20_000;
+    private static final int MAX_HANDLED_BEFORE_PRUNE = 20_000;
 
-    /** The value in {@link #byPath} that replaces the queue number for a parked kanban. */
-    private static final short IN_PARKED = Short.MAX_VALUE;
+    /** The value in {@link #queueByPath} that replaces the queue number for a parked kanban. */
+    private static final short PARKED_QUEUE_ID = Short.MAX_VALUE;
     /**
      * An entry's state: its kanban is queued, was handled according to the log, or may be parked (dead or unrouted).
      */
-    private static final byte WAITS = 0;
+    private static final byte QUEUED = 0;
 
     private static final byte HANDLED = 1;
     private static final byte PARKED = 2;
 
-    private final Queues queues;
+    private final QueueTracker queues;
     private final int capacity;
-    private final LongConsumer released;
+    private final LongConsumer onReleased;
     /** The queue number of each kanban that was handled since the last {@link #prune}, by the hash of its ID. */
-    private final Map<Long, Integer> handled = new HashMap<>();
+    private final Map<Long, Integer> handledQueueById = new HashMap<>();
 
     private int size;
-    private long[] ids = new long[256];
-    private long[] paths = new long[256];
-    private long[] since = new long[256];
+    private long[] idHashes = new long[256];
+    private long[] pathHashes = new long[256];
+    private long[] waitingSince = new long[256];
     /**
      * The end of each file's grace period, in seconds to save memory. An entry that is removed earlier is not reported
-     * to {@link #released}.
+     * to {@link #onReleased}.
      */
-    private int[] graceUntil = new int[256];
+    private int[] graceEndSeconds = new int[256];
 
     private short[] queueIds = new short[256];
     private byte[] states = new byte[256];
-    private final WaitingPaths byPath = new WaitingPaths();
-    /** The index of the {@link #ANY} entry, or -1. */
-    private int anyIndex = -1;
+    private final WaitingPaths queueByPath = new WaitingPaths();
+    /** The index of the {@link #ANY_PATH} entry, or -1. */
+    private int unseenEntryIndex = -1;
 
     /** The location of a kanban that refers to a file. */
     public sealed interface KanbanLocation {
@@ -83,15 +83,15 @@ public final class WaitingKanbanIndex {
     /**
      * Creates an empty index.
      *
-     * @param released receives the hash of each path that a kanban no longer needs; see {@link LastUses#released}
+     * @param onReleased receives the hash of each path that a kanban no longer needs; see {@link LastUses#recordUse}
      */
-    public WaitingKanbanIndex(Queues queues, LongConsumer released) {
-        this(queues, released, MAX_ENTRIES);
+    public WaitingKanbanIndex(QueueTracker queues, LongConsumer onReleased) {
+        this(queues, onReleased, MAX_ENTRIES);
     }
 
-    WaitingKanbanIndex(Queues queues, LongConsumer released, int capacity) {
+    WaitingKanbanIndex(QueueTracker queues, LongConsumer onReleased, int capacity) {
         this.queues = queues;
-        this.released = released;
+        this.onReleased = onReleased;
         this.capacity = capacity;
     }
 
@@ -99,94 +99,94 @@ public final class WaitingKanbanIndex {
      * Records that a queued kanban refers to a path.
      *
      * @param id the kanban's ID
-     * @param path see {@link PathHash}
-     * @param queue see {@link Queues#number}
-     * @param grace the rest of the file's grace period. If the use ends within it, {@link #released} is not called; see
-     *     {@link LastUses#graceLeft}
-     * @return false if the index is full, in which case the caller must call {@link #markMissed}
+     * @param pathHash see {@link PathHash}
+     * @param queueId see {@link QueueTracker#numberOf}
+     * @param graceMillis the rest of the file's grace period. If the use ends within it, {@link #onReleased} is not called; see
+     *     {@link LastUses#remainingGraceMillis}
+     * @return false if the index is full, in which case the caller must call {@link #markUnseen}
      */
-    public boolean add(String id, long path, int queue, long now, long grace) {
+    public boolean add(String id, long pathHash, int queueId, long now, long graceMillis) {
         if (size >= capacity) {
             return false;
         }
         // The hash 0 is reserved for unseen kanban, so a real hash of 0 is stored as 1.
-        add(PathHash.of(id), path == ANY ? 1 : path, queue, WAITS, now, now + grace);
+        add(PathHash.of(id), pathHash == ANY_PATH ? 1 : pathHash, queueId, QUEUED, now, now + graceMillis);
         return true;
     }
 
     /** Records that some kanban were not seen. They may be in any queue, or parked. */
-    public void markMissed(long now) {
-        if (anyIndex < 0) {
-            anyIndex = size;
-            add(0, ANY, Queues.ANYWHERE, PARKED, now, now);
+    public void markUnseen(long now) {
+        if (unseenEntryIndex < 0) {
+            unseenEntryIndex = size;
+            add(0, ANY_PATH, QueueTracker.ANY_QUEUES, PARKED, now, now);
         } else {
-            restartWait(anyIndex, Queues.ANYWHERE, PARKED, now);
+            restartWait(unseenEntryIndex, QueueTracker.ANY_QUEUES, PARKED, now);
         }
     }
 
-    private void add(long id, long path, int queue, byte state, long now, long until) {
-        if (size == ids.length) {
+    private void add(long idHash, long pathHash, int queueId, byte state, long now, long graceEnd) {
+        if (size == idHashes.length) {
             // The extra slot is for the entry of unseen kanban.
             int length = Math.min(2 * size, capacity + 1);
-            ids = Arrays.copyOf(ids, length);
-            paths = Arrays.copyOf(paths, length);
-            since = Arrays.copyOf(since, length);
-            graceUntil = Arrays.copyOf(graceUntil, length);
+            idHashes = Arrays.copyOf(idHashes, length);
+            pathHashes = Arrays.copyOf(pathHashes, length);
+            waitingSince = Arrays.copyOf(waitingSince, length);
+            graceEndSeconds = Arrays.copyOf(graceEndSeconds, length);
             queueIds = Arrays.copyOf(queueIds, length);
             states = Arrays.copyOf(states, length);
         }
-        ids[size] = id;
-        paths[size] = path;
-        since[size] = now;
-        graceUntil[size] = seconds(until);
-        queueIds[size] = (short) queue;
+        idHashes[size] = idHash;
+        pathHashes[size] = pathHash;
+        waitingSince[size] = now;
+        graceEndSeconds[size] = toSeconds(graceEnd);
+        queueIds[size] = (short) queueId;
         states[size] = state;
         size++;
-        if (byPath.isFull()) {
+        if (queueByPath.isFull()) {
             rebuildPathIndex();
         } else {
-            index(size - 1);
+            addToPathIndex(size - 1);
         }
     }
 
-    private static int seconds(long millis) {
+    private static int toSeconds(long millis) {
         return (int) (millis / 1_000);
     }
 
     /** Returns whether any known kanban refers to a file. */
     public boolean hasFiles() {
-        return size > (anyIndex < 0 ? 0 : 1);
+        return size > (unseenEntryIndex < 0 ? 0 : 1);
     }
 
     /** Records that the queue's consumer has handled a kanban, according to the log. */
-    public void markHandled(String id, int queue, long now) {
-        handled.put(PathHash.of(id), queue);
-        if (handled.size() == MAX_HANDLED) {
+    public void markHandled(String id, int queueId, long now) {
+        handledQueueById.put(PathHash.of(id), queueId);
+        if (handledQueueById.size() == MAX_HANDLED_BEFORE_PRUNE) {
             prune(now);
         }
     }
 
     /** Removes the kanban that have certainly left their queues. */
     public void prune(long now) {
-        int kept = 0;
-        long anywhere = queues.watermark(Queues.ANYWHERE);
-        anyIndex = -1;
+        int keptCount = 0;
+        long minWatermark = queues.watermark(QueueTracker.ANY_QUEUES);
+        unseenEntryIndex = -1;
         for (int i = 0; i < size; i++) {
-            if (stays(i, now, anywhere)) {
-                anyIndex = paths[i] == ANY ? kept : anyIndex;
-                ids[kept] = ids[i];
-                paths[kept] = paths[i];
-                since[kept] = since[i];
-                graceUntil[kept] = graceUntil[i];
-                queueIds[kept] = queueIds[i];
-                states[kept] = states[i];
-                kept++;
-            } else if (graceUntil[i] - seconds(now) <= 0) {
-                released.accept(paths[i]);
+            if (updateAndRetain(i, now, minWatermark)) {
+                unseenEntryIndex = pathHashes[i] == ANY_PATH ? keptCount : unseenEntryIndex;
+                idHashes[keptCount] = idHashes[i];
+                pathHashes[keptCount] = pathHashes[i];
+                waitingSince[keptCount] = waitingSince[i];
+                graceEndSeconds[keptCount] = graceEndSeconds[i];
+                queueIds[keptCount] = queueIds[i];
+                states[keptCount] = states[i];
+                keptCount++;
+            } else if (graceEndSeconds[i] - toSeconds(now) <= 0) {
+                onReleased.accept(pathHashes[i]);
             }
         }
-        size = kept;
-        handled.clear();
+        size = keptCount;
+        handledQueueById.clear();
         rebuildPathIndex();
     }
 
@@ -194,22 +194,22 @@ public final class WaitingKanbanIndex {
      * Updates the state of entry {@code i}, and returns whether its kanban may still need the file. A kanban has left
      * its queue once the queue's watermark has passed the start of the entry's wait.
      *
-     * @param anywhere the earliest watermark of all queues
+     * @param minWatermark the earliest watermark of all queues
      */
-    private boolean stays(int i, long now, long anywhere) {
-        Integer handledQueue = handled.isEmpty() ? null : handled.get(ids[i]);
-        if (handledQueue != null && paths[i] != ANY && (queueIds[i] == handledQueue || queueIds[i] == Queues.ONE)) {
+    private boolean updateAndRetain(int i, long now, long minWatermark) {
+        Integer handledQueue = handledQueueById.isEmpty() ? null : handledQueueById.get(idHashes[i]);
+        if (handledQueue != null && pathHashes[i] != ANY_PATH && (queueIds[i] == handledQueue || queueIds[i] == QueueTracker.ONE_UNKNOWN_QUEUE)) {
             // Restart the wait: the kanban is redelivered if the consumer dies before acknowledging.
             restartWait(i, handledQueue, HANDLED, now);
         }
         if (states[i] == PARKED) {
-            if (queues.noneParkedAt() > since[i]) {
+            if (queues.noneParkedAt() > waitingSince[i]) {
                 // Nothing is parked any more, so the kanban was either deleted or resent to its original queue.
-                restartWait(i, queueIds[i], WAITS, now);
+                restartWait(i, queueIds[i], QUEUED, now);
             }
             return true;
         }
-        if ((Queues.isUnknown(queueIds[i]) ? anywhere : queues.watermark(queueIds[i])) <= since[i]) {
+        if ((QueueTracker.isUnknown(queueIds[i]) ? minWatermark : queues.watermark(queueIds[i])) <= waitingSince[i]) {
             return true;
         }
         if (states[i] == HANDLED) {
@@ -217,18 +217,18 @@ public final class WaitingKanbanIndex {
         }
         // The kanban has left its queue, but the log does not show that it was handled. If any kanban may have been
         // parked meanwhile, it could be this one.
-        if (queues.parkedAt() >= since[i]) {
-            restartWait(i, queueIds[i], queues.hasParked() ? PARKED : WAITS, now);
+        if (queues.parkedAt() >= waitingSince[i]) {
+            restartWait(i, queueIds[i], queues.hasParked() ? PARKED : QUEUED, now);
             return true;
         }
         // services.yml no longer defines this queue, so the service broker may have moved the kanban to another one.
-        if (!queues.left(queueIds[i])) {
-            restartWait(i, Queues.ONE, WAITS, now);
+        if (!queues.deliversToConsumer(queueIds[i])) {
+            restartWait(i, QueueTracker.ONE_UNKNOWN_QUEUE, QUEUED, now);
             return true;
         }
         // The queues were empty at different times, so the kanban may have moved between them.
-        if (Queues.isUnknown(queueIds[i]) && queues.movedAt() >= since[i]) {
-            restartWait(i, queueIds[i], WAITS, now);
+        if (QueueTracker.isUnknown(queueIds[i]) && queues.movedAt() >= waitingSince[i]) {
+            restartWait(i, queueIds[i], QUEUED, now);
             return true;
         }
         return false;
@@ -237,44 +237,44 @@ public final class WaitingKanbanIndex {
     private void restartWait(int i, int queueId, byte state, long now) {
         queueIds[i] = (short) queueId;
         states[i] = state;
-        since[i] = now;
+        waitingSince[i] = now;
     }
 
     /** Returns the location of a kanban that refers to the path. */
-    public KanbanLocation locate(long path) {
-        int queueId = size == 0 ? WaitingPaths.NOWHERE : byPath.get(path == ANY ? 1 : path);
+    public KanbanLocation locate(long pathHash) {
+        int queueId = size == 0 ? WaitingPaths.ABSENT : queueByPath.get(pathHash == ANY_PATH ? 1 : pathHash);
         return switch (queueId) {
-            case WaitingPaths.NOWHERE -> NOWHERE;
-            case IN_PARKED -> new KanbanLocation.Parked();
-            default -> new KanbanLocation.Queue(queues.name(queueId));
+            case WaitingPaths.ABSENT -> NOWHERE;
+            case PARKED_QUEUE_ID -> new KanbanLocation.Parked();
+            default -> new KanbanLocation.Queue(queues.nameOf(queueId));
         };
     }
 
     private void rebuildPathIndex() {
-        byPath.clear(size);
+        queueByPath.clear(size);
         for (int i = 0; i < size; i++) {
-            index(i);
+            addToPathIndex(i);
         }
     }
 
-    private void index(int i) {
-        if (paths[i] != ANY) {
-            byPath.put(paths[i], states[i] == PARKED ? IN_PARKED : queueIds[i]);
+    private void addToPathIndex(int i) {
+        if (pathHashes[i] != ANY_PATH) {
+            queueByPath.put(pathHashes[i], states[i] == PARKED ? PARKED_QUEUE_ID : queueIds[i]);
         }
     }
 
     /** Returns whether unseen kanban, which could refer to any file, may still be queued. */
     public boolean hasUnseen() {
-        return anyIndex >= 0;
+        return unseenEntryIndex >= 0;
     }
 
     /** Returns the numbers of the queues that hold indexed kanban. */
     public BitSet queueIds() {
-        BitSet all = new BitSet();
+        BitSet result = new BitSet();
         for (int i = 0; i < size; i++) {
-            all.set(queueIds[i]);
+            result.set(queueIds[i]);
         }
-        return all;
+        return result;
     }
 
     /** Returns the number of entries. */
@@ -284,16 +284,16 @@ public final class WaitingKanbanIndex {
 
     /** Serializes the index. */
     public void write(DataOutput out) throws IOException {
-        BitSet named = queueIds();
-        out.writeInt(named.cardinality());
-        for (int queueId = named.nextSetBit(0); queueId >= 0; queueId = named.nextSetBit(queueId + 1)) {
+        BitSet usedQueueIds = queueIds();
+        out.writeInt(usedQueueIds.cardinality());
+        for (int queueId = usedQueueIds.nextSetBit(0); queueId >= 0; queueId = usedQueueIds.nextSetBit(queueId + 1)) {
             out.writeShort(queueId);
-            out.writeUTF(queues.name(queueId));
+            out.writeUTF(queues.nameOf(queueId));
         }
         out.writeInt(size);
         for (int i = 0; i < size; i++) {
-            out.writeLong(ids[i]);
-            out.writeLong(paths[i]);
+            out.writeLong(idHashes[i]);
+            out.writeLong(pathHashes[i]);
             out.writeShort(queueIds[i]);
             out.writeByte(states[i]);
         }
@@ -301,20 +301,20 @@ public final class WaitingKanbanIndex {
 
     /** Adds serialized entries. Their waiting time is not stored, so it restarts now. */
     public void read(DataInput in, long now) throws IOException {
-        Map<Integer, Integer> known = new HashMap<>();
-        for (int names = in.readInt(); names > 0; names--) {
-            known.put((int) in.readShort(), queues.number(in.readUTF()));
+        Map<Integer, Integer> queueIdByStoredId = new HashMap<>();
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
+            queueIdByStoredId.put((int) in.readShort(), queues.numberOf(in.readUTF()));
         }
         int count = in.readInt();
         if (count < 0 || size + count > capacity + 1) {
             throw new IOException(count + " paths are more than there can be");
         }
-        for (int left = count; left > 0; left--) {
-            long id = in.readLong();
-            long path = in.readLong();
-            int queueId = known.getOrDefault((int) in.readShort(), Queues.ANYWHERE);
-            anyIndex = path == ANY ? size : anyIndex;
-            add(id, path, queueId, in.readByte(), now, now);
+        for (int remaining = count; remaining > 0; remaining--) {
+            long idHash = in.readLong();
+            long pathHash = in.readLong();
+            int queueId = queueIdByStoredId.getOrDefault((int) in.readShort(), QueueTracker.ANY_QUEUES);
+            unseenEntryIndex = pathHash == ANY_PATH ? size : unseenEntryIndex;
+            add(idHash, pathHash, queueId, in.readByte(), now, now);
         }
     }
 }

@@ -9,62 +9,62 @@ import java.util.Arrays;
 final class WaitingPaths {
 
     /** The result of {@link #get} for an absent path. */
-    static final int NOWHERE = -1;
+    static final int ABSENT = -1;
 
     /** Marks a free slot. {@link WaitingKanbanIndex} never passes this value as a hash. */
-    private static final long FREE = 0;
+    private static final long FREE_SLOT = 0;
 
-    private long[] paths = new long[512];
-    private short[] queues = new short[512];
-    private int used;
+    private long[] pathHashes = new long[512];
+    private short[] queueIds = new short[512];
+    private int size;
 
     /**
      * Returns whether the table is full. It does not grow by itself: the caller must {@link #clear} it with a larger
      * capacity, and insert the entries again.
      */
     boolean isFull() {
-        return used >= capacity(paths.length);
+        return size >= capacity(pathHashes.length);
     }
 
-    private static int capacity(int length) {
-        return length / 4 * 3;
+    private static int capacity(int slotCount) {
+        return slotCount / 4 * 3;
     }
 
     /** Removes all entries, and ensures capacity for the given number. */
-    void clear(int entries) {
-        int length = paths.length;
-        while (capacity(length) <= entries) {
-            length *= 2;
+    void clear(int expectedSize) {
+        int slotCount = pathHashes.length;
+        while (capacity(slotCount) <= expectedSize) {
+            slotCount *= 2;
         }
-        if (length > paths.length) {
-            paths = new long[length];
-            queues = new short[length];
+        if (slotCount > pathHashes.length) {
+            pathHashes = new long[slotCount];
+            queueIds = new short[slotCount];
         } else {
-            Arrays.fill(paths, FREE);
+            Arrays.fill(pathHashes, FREE_SLOT);
         }
-        used = 0;
+        size = 0;
     }
 
-    void put(long path, short queue) {
-        int slot = slot(path);
-        if (paths[slot] == FREE) {
-            paths[slot] = path;
-            used++;
+    void put(long pathHash, short queueId) {
+        int slot = findSlot(pathHash);
+        if (pathHashes[slot] == FREE_SLOT) {
+            pathHashes[slot] = pathHash;
+            size++;
         }
-        queues[slot] = queue;
+        queueIds[slot] = queueId;
     }
 
-    int get(long path) {
-        int slot = slot(path);
-        return paths[slot] == FREE ? NOWHERE : queues[slot];
+    int get(long pathHash) {
+        int slot = findSlot(pathHash);
+        return pathHashes[slot] == FREE_SLOT ? ABSENT : queueIds[slot];
     }
 
     /** Returns the slot that holds the path, or else the free slot for it. */
-    private int slot(long path) {
-        int mask = paths.length - 1;
+    private int findSlot(long pathHash) {
+        int mask = pathHashes.length - 1;
         // Fold the hash to 32 bits, and probe linearly from there.
-        int slot = (int) (path ^ path >>> 32) & mask;
-        while (paths[slot] != FREE && paths[slot] != path) {
+        int slot = (int) (pathHash ^ pathHash >>> 32) & mask;
+        while (pathHashes[slot] != FREE_SLOT && pathHashes[slot] != pathHash) {
             slot = (slot + 1) & mask;
         }
         return slot;

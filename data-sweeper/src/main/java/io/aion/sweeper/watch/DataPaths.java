@@ -29,7 +29,7 @@ public final class DataPaths {
     private static final int INSTANCE_DEPTH = 2;
 
     /** The timestamp for a missing file. It lies in the future, because the file could still be written. */
-    private static final long MISSING_TIME = Long.MAX_VALUE / 2;
+    private static final long MISSING_FILE_TIME = Long.MAX_VALUE / 2;
 
     private final Path home;
     private volatile FileReferences references;
@@ -48,15 +48,15 @@ public final class DataPaths {
     /** Refreshes the real locations of {@code Data} and the instance folders, which may be links to other disks. */
     public void refresh() {
         Path data = home.resolve(RuleScope.DATA);
-        Set<Path> names = new LinkedHashSet<>(Set.of(data));
+        Set<Path> dataFolders = new LinkedHashSet<>(Set.of(data));
         try {
-            names.add(home.toRealPath().resolve(RuleScope.DATA));
-            names.add(data.toRealPath());
+            dataFolders.add(home.toRealPath().resolve(RuleScope.DATA));
+            dataFolders.add(data.toRealPath());
         } catch (IOException e) {
             log.trace("{} is not there yet", data);
         }
         references =
-                new FileReferences(List.copyOf(names), LinkedFolders.scan(home).targets());
+                new FileReferences(List.copyOf(dataFolders), LinkedFolders.scan(home).targets());
     }
 
     /** Returns AION's home folder. */
@@ -73,40 +73,40 @@ public final class DataPaths {
      * Returns the paths that a kanban refers to, in each existing Unicode spelling. If a path contains a link, the
      * result also has the path to which it resolves.
      *
-     * @param instance see {@link FileReferences#pathsOf}
+     * @param instanceFolder see {@link FileReferences#pathsOf}
      */
-    public Set<String> files(Kanban kanban, String instance) {
-        FileReferences known = references;
-        Set<String> named = new LinkedHashSet<>();
-        for (String path : known.pathsOf(kanban, instance)) {
-            named.add(path);
-            named.addAll(HomePath.spellings(home, path));
+    public Set<String> pathsOf(Kanban kanban, String instanceFolder) {
+        FileReferences currentReferences = references;
+        Set<String> listedPaths = new LinkedHashSet<>();
+        for (String path : currentReferences.pathsOf(kanban, instanceFolder)) {
+            listedPaths.add(path);
+            listedPaths.addAll(HomePath.spellings(home, path));
         }
-        Set<String> all = new LinkedHashSet<>(named);
-        for (String path : named) {
+        Set<String> result = new LinkedHashSet<>(listedPaths);
+        for (String path : listedPaths) {
             try {
-                known.inData(home.resolve(path).toRealPath().toString()).ifPresent(all::add);
+                currentReferences.toDataPath(home.resolve(path).toRealPath().toString()).ifPresent(result::add);
             } catch (IOException e) {
                 // The file does not exist, so there is no link to resolve.
             }
         }
-        return all;
+        return result;
     }
 
     /**
      * Returns a message if one of the files exists outside {@code Data}, where AION deletes nothing. Otherwise returns
      * an empty string.
      */
-    public String outsideNote(String dataPath, List<String> files) {
-        List<Path> names = new ArrayList<>(references.data());
-        names.addAll(references.links().values());
+    public String noteIfOutsideData(String dataPath, List<String> files) {
+        List<Path> dataFolders = new ArrayList<>(references.dataFolders());
+        dataFolders.addAll(references.linkTargets().values());
         for (String file : files) {
             try {
                 Path path = home.resolve(RuleScope.DATA)
                         .resolve(dataPath)
                         .resolve(file)
                         .normalize();
-                if (!file.isEmpty() && names.stream().noneMatch(path::startsWith) && Files.exists(path)) {
+                if (!file.isEmpty() && dataFolders.stream().noneMatch(path::startsWith) && Files.exists(path)) {
                     return "a file stays: it is outside of " + home.resolve(RuleScope.DATA) + "; erase it there";
                 }
             } catch (InvalidPathException e) {
@@ -117,25 +117,25 @@ public final class DataPaths {
     }
 
     /**
-     * Returns the paths of {@link #files} with their write times in epoch milliseconds. The time is 0 for a folder or
+     * Returns the paths of {@link #pathsOf} with their write times in epoch milliseconds. The time is 0 for a folder or
      * an unreadable file.
      */
-    Map<String, Long> withWriteTimes(Kanban kanban, String instance) {
-        Map<String, Long> dated = new LinkedHashMap<>();
-        files(kanban, instance).forEach(path -> dated.put(path, writeTime(path)));
-        return dated;
+    Map<String, Long> writeTimesOf(Kanban kanban, String instanceFolder) {
+        Map<String, Long> writeTimes = new LinkedHashMap<>();
+        pathsOf(kanban, instanceFolder).forEach(path -> writeTimes.put(path, writeTime(path)));
+        return writeTimes;
     }
 
     private long writeTime(String path) {
         try {
-            BasicFileAttributes file = Files.readAttributes(home.resolve(path), BasicFileAttributes.class);
-            return file.isRegularFile()
+            BasicFileAttributes attributes = Files.readAttributes(home.resolve(path), BasicFileAttributes.class);
+            return attributes.isRegularFile()
                     ? Math.max(
-                            file.lastModifiedTime().toMillis(),
-                            file.creationTime().toMillis())
+                            attributes.lastModifiedTime().toMillis(),
+                            attributes.creationTime().toMillis())
                     : 0;
         } catch (NoSuchFileException e) {
-            return MISSING_TIME;
+            return MISSING_FILE_TIME;
         } catch (IOException e) {
             return 0;
         }

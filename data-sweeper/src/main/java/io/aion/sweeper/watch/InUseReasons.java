@@ -9,8 +9,8 @@ final class InUseReasons {
     private InUseReasons() {}
 
     /** Returns the message, or an empty string if no kanban needs the file. */
-    static String of(KanbanLocation where) {
-        return switch (where) {
+    static String of(KanbanLocation location) {
+        return switch (location) {
             case KanbanLocation.Nowhere() -> "";
             case KanbanLocation.Parked() -> "a parked kanban may need it ('aionctl dead')";
             case KanbanLocation.Queue(String queue) -> "a kanban " + describeQueue(queue) + "needs it";

@@ -26,7 +26,7 @@ final class KanbanCheckpoint {
 
     private static final int VERSION = 2;
     /** The earlier format, which lacks the last uses of files. */
-    private static final int WITHOUT_USES = 1;
+    private static final int VERSION_WITHOUT_LAST_USES = 1;
 
     private final Path file;
 
@@ -38,35 +38,35 @@ final class KanbanCheckpoint {
      * The reading progress in the log.
      *
      * @param position the last entry that was read
-     * @param unseen when the data-sweeper last missed kanban, as after a gap in the log, in epoch milliseconds. Those
+     * @param unseenBefore when the data-sweeper last missed kanban, as after a gap in the log, in epoch milliseconds. Those
      *     kanban may need any older file
      */
-    record ReadProgress(LogPosition position, long unseen) {}
+    record ReadProgress(LogPosition position, long unseenBefore) {}
 
     /**
      * Loads the checkpoint into an empty index. Throws if the file is missing or corrupt.
      *
-     * @param now the current monotonic time in milliseconds
-     * @param date the current wall-clock time in epoch milliseconds
+     * @param monotonicNow the current monotonic time in milliseconds
+     * @param wallNow the current wall-clock time in epoch milliseconds
      */
-    ReadProgress read(WaitingKanbanIndex index, LastUses uses, long now, long date) throws IOException {
+    ReadProgress read(WaitingKanbanIndex index, LastUses lastUses, long monotonicNow, long wallNow) throws IOException {
         try (var in = new CheckedInputStream(
                 new BufferedInputStream(Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)), new CRC32())) {
             DataInputStream data = new DataInputStream(in);
             int version = data.readInt();
-            if (version != VERSION && version != WITHOUT_USES) {
+            if (version != VERSION && version != VERSION_WITHOUT_LAST_USES) {
                 throw new IOException("it is of another version");
             }
             ReadProgress progress = new ReadProgress(new LogPosition(data.readLong(), data.readUTF()), data.readLong());
-            index.read(data, now);
+            index.read(data, monotonicNow);
             if (version == VERSION) {
-                uses.read(data, date);
+                lastUses.read(data, wallNow);
             } else {
                 // The last uses are unknown, so assume that every file was needed until now.
-                uses.anyReleased(date);
+                lastUses.recordUseOfAll(wallNow);
             }
-            long sum = in.getChecksum().getValue();
-            if (data.readLong() != sum) {
+            long checksum = in.getChecksum().getValue();
+            if (data.readLong() != checksum) {
                 throw new IOException("it is damaged");
             }
             return progress;
@@ -74,7 +74,7 @@ final class KanbanCheckpoint {
     }
 
     /** Writes a temporary file, which {@link #commit} then moves into place. */
-    void write(ReadProgress progress, WaitingKanbanIndex index, LastUses uses) throws IOException {
+    void writeTempFile(ReadProgress progress, WaitingKanbanIndex index, LastUses lastUses) throws IOException {
         Files.createDirectories(file.getParent());
         Files.deleteIfExists(tempFile());
         try (var out = new CheckedOutputStream(
@@ -84,9 +84,9 @@ final class KanbanCheckpoint {
             data.writeInt(VERSION);
             data.writeLong(progress.position().offset());
             data.writeUTF(progress.position().id());
-            data.writeLong(progress.unseen());
+            data.writeLong(progress.unseenBefore());
             index.write(data);
-            uses.write(data);
+            lastUses.write(data);
             data.writeLong(out.getChecksum().getValue());
         }
     }

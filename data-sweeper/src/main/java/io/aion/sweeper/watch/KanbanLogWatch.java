@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>That state is incomplete until the reader has <em>caught up</em> with the log. The reader counts as caught up if
  * polls come back empty, if it reads an entry that was sent just now, or if it reaches the end offset from
- * {@link #pollEnd}.
+ * {@link #pollEndOffset}.
  */
 final class KanbanLogWatch implements LogHandler, AutoCloseable {
 
@@ -35,47 +35,47 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
      * enough, because a slow disk may cause it. The empty polls need not be consecutive, because some senders never
      * pause for long.
      */
-    private static final int IDLE_POLLS = 5;
+    private static final int CAUGHT_UP_IDLE_POLLS = 5;
     /** An entry younger than this shows that the reader has caught up. */
-    private static final long RECENT_MICROS = 5_000_000;
+    private static final long RECENT_ENTRY_MICROS = 5_000_000;
     /** How long the reader counts as caught up without new evidence. */
-    static final long CURRENT_MILLIS = 10_000;
+    static final long CAUGHT_UP_TTL_MILLIS = 10_000;
 
     /** How long {@link #isBusy} stays true after an entry was read. */
     private static final long BUSY_MILLIS = 2_000;
 
     private static final Logger log = LoggerFactory.getLogger(KanbanLogWatch.class);
 
-    private final QueuedKanbanState tracked;
-    private final DataPaths data;
+    private final QueuedKanbanState state;
+    private final DataPaths dataPaths;
     private final Clock clock;
     private final LogReader reader;
     private final LogFollower follower;
     private volatile long caughtUpAt = Long.MIN_VALUE;
     /** When the last entry was read. The initial value is halved, so that subtracting it does not overflow. */
-    private volatile long lastAt = Long.MIN_VALUE / 2;
+    private volatile long lastEntryAt = Long.MIN_VALUE / 2;
     /** The last known end offset of the log, and when it was queried. */
-    private volatile End end = new End(Long.MAX_VALUE, 0);
+    private volatile LogEnd logEnd = new LogEnd(Long.MAX_VALUE, 0);
 
     private int idlePolls;
 
-    private record End(long offset, long at) {}
+    private record LogEnd(long offset, long queriedAt) {}
 
     /**
      * Creates a watcher.
      *
-     * @param data resolves the files that a kanban refers to
+     * @param dataPaths resolves the files that a kanban refers to
      */
-    KanbanLogWatch(LogReaderFactory readers, QueuedKanbanState tracked, DataPaths data, Clock clock) {
-        this.tracked = tracked;
-        this.data = data;
+    KanbanLogWatch(LogReaderFactory readers, QueuedKanbanState state, DataPaths dataPaths, Clock clock) {
+        this.state = state;
+        this.dataPaths = dataPaths;
         this.clock = clock;
-        reader = readers.createReader("data-sweeper", WatchSettings.LOG);
+        reader = readers.createReader("data-sweeper", WatchSettings.LOG_READER);
         follower = new LogFollower(reader, this, clock);
     }
 
     /** Starts reading in the background. */
-    void follow() {
+    void startFollowing() {
         follower.start();
     }
 
@@ -88,13 +88,13 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
      * Queries the log's end offset, if kanban are flowing and the reader was not recently seen to be caught up. If
      * kanban without timestamps arrive constantly, only this offset shows that the reader has caught up.
      */
-    void pollEnd() throws InterruptedException {
-        long now = QueuedKanbanState.now();
-        if (!isBusy() || (caughtUpAt != Long.MIN_VALUE && now - caughtUpAt < CURRENT_MILLIS / 4)) {
+    void pollEndOffset() throws InterruptedException {
+        long now = QueuedKanbanState.monotonicMillis();
+        if (!isBusy() || (caughtUpAt != Long.MIN_VALUE && now - caughtUpAt < CAUGHT_UP_TTL_MILLIS / 4)) {
             return;
         }
         try {
-            reader.endOffset().ifPresent(offset -> end = new End(offset, now));
+            reader.endOffset().ifPresent(offset -> logEnd = new LogEnd(offset, now));
         } catch (LogUnavailableException e) {
             log.debug("RabbitMQ does not say where its log ends: {}", e.getMessage());
         }
@@ -102,37 +102,37 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
 
     /** Returns whether a kanban was read recently. */
     boolean isBusy() {
-        return QueuedKanbanState.now() - lastAt < BUSY_MILLIS;
+        return QueuedKanbanState.monotonicMillis() - lastEntryAt < BUSY_MILLIS;
     }
 
     /** Returns whether the reader has caught up with the log. */
     boolean isCaughtUp() {
-        long at = caughtUpAt;
-        return at != Long.MIN_VALUE && QueuedKanbanState.now() - at < CURRENT_MILLIS;
+        long time = caughtUpAt;
+        return time != Long.MIN_VALUE && QueuedKanbanState.monotonicMillis() - time < CAUGHT_UP_TTL_MILLIS;
     }
 
     /** Returns why the log cannot be read, or an empty string. */
     String error() {
-        return follower.state() instanceof LogState.Waiting state ? state.reason() : "";
+        return follower.state() instanceof LogState.Waiting waiting ? waiting.reason() : "";
     }
 
     @Override
     public LogStart startPoint() {
-        return tracked.position()
+        return state.position()
                 .<LogStart>map(position -> new LogStart.After(position, new LogStart.Oldest()))
                 .orElse(new LogStart.Now());
     }
 
     @Override
     public void onRecreated() {
-        tracked.markMissed();
+        state.markUnseen();
     }
 
     @Override
-    public void onOpened(long missed) {
+    public void onOpened(long missedCount) {
         idlePolls = 0;
-        if (missed > 0 || tracked.position().isEmpty()) {
-            tracked.markMissed();
+        if (missedCount > 0 || state.position().isEmpty()) {
+            state.markUnseen();
         }
     }
 
@@ -144,27 +144,27 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     @Override
     public void handle(List<LogEntry> entries) {
         idlePolls = Math.max(0, idlePolls - 1);
-        lastAt = QueuedKanbanState.now();
-        long sent = 0;
-        boolean caughtUp = isCaughtUp();
-        FileMentions mentions = new FileMentions(data.references());
+        lastEntryAt = QueuedKanbanState.monotonicMillis();
+        long latestSentMicros = 0;
+        boolean wasCaughtUp = isCaughtUp();
+        FileReferenceScanner scanner = new FileReferenceScanner(dataPaths.references());
         for (LogEntry message : entries) {
-            sent = Math.max(sent, message.sentMicros());
-            boolean mayHaveFiles = mayHaveFiles(message, mentions);
+            latestSentMicros = Math.max(latestSentMicros, message.sentMicros());
+            boolean mayHaveFiles = mayHaveFiles(message, scanner);
             // Once the reader has caught up, a message without files matters only if it may report a tracked kanban as
             // handled.
-            if (!caughtUp || mayHaveFiles || tracked.hasWaitingFiles()) {
+            if (!wasCaughtUp || mayHaveFiles || state.hasWaitingFiles()) {
                 // A message may be a batch, which unpacks to one entry per kanban.
                 for (LogEntry entry : message.unpack()) {
-                    track(entry, mayHaveFiles && mayHaveFiles(entry, mentions), caughtUp);
+                    track(entry, mayHaveFiles && mayHaveFiles(entry, scanner), wasCaughtUp);
                 }
             }
         }
-        tracked.readUntil(LogPosition.of(entries.getLast()));
-        if (Math.abs(Micros.now(clock) - sent) < RECENT_MICROS) {
-            caughtUpAt = QueuedKanbanState.now();
-        } else if (entries.getLast().offset() >= end.offset()) {
-            caughtUpAt = Math.max(caughtUpAt, end.at());
+        state.setPosition(LogPosition.of(entries.getLast()));
+        if (Math.abs(Micros.now(clock) - latestSentMicros) < RECENT_ENTRY_MICROS) {
+            caughtUpAt = QueuedKanbanState.monotonicMillis();
+        } else if (entries.getLast().offset() >= logEnd.offset()) {
+            caughtUpAt = Math.max(caughtUpAt, logEnd.queriedAt());
         }
     }
 
@@ -172,37 +172,37 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
      * Returns whether an entry may refer to files. JSON and batches are scanned. Any other entry is assumed to refer to
      * files, except a receipt, which only lists handled kanban.
      */
-    private static boolean mayHaveFiles(LogEntry entry, FileMentions mentions) {
+    private static boolean mayHaveFiles(LogEntry entry, FileReferenceScanner scanner) {
         return KanbanCodec.JSON_CONTENT_TYPE.equals(entry.contentType()) || Names.isBatchKey(entry.routingKey())
-                ? mentions.mayPointAtFiles(entry.body())
+                ? scanner.mayReferToFiles(entry.body())
                 : !Names.isReceiptKey(entry.routingKey());
     }
 
     /** Records the kanban that an entry reports as handled, and the files that the entry's own kanban needs. */
     private void track(LogEntry entry, boolean mayHaveFiles, boolean caughtUp) {
         LogEntryFacts facts = LogEntryFacts.read(entry);
-        Set<Integer> queues = tracked.onEntry(facts, !caughtUp);
-        if (!queues.isEmpty() && mayHaveFiles) {
+        Set<Integer> queueIds = state.onEntry(facts, !caughtUp);
+        if (!queueIds.isEmpty() && mayHaveFiles) {
             // This accesses the disk, so it runs outside QueuedKanbanState's lock.
-            Map<String, Long> files = LogEntryFacts.kanban(entry)
-                    .map(kanban -> data.withWriteTimes(kanban, facts.instance()))
+            Map<String, Long> writeTimes = LogEntryFacts.decodeKanban(entry)
+                    .map(kanban -> dataPaths.writeTimesOf(kanban, facts.instanceFolder()))
                     .orElse(Map.of());
-            tracked.addQueued(entry.id(), files, queues);
+            state.addQueued(entry.id(), writeTimes, queueIds);
         }
     }
 
     @Override
     public void onIdle() {
-        idlePolls = Math.min(IDLE_POLLS, idlePolls + 1);
-        if (idlePolls == IDLE_POLLS || isCaughtUp()) {
-            caughtUpAt = QueuedKanbanState.now();
+        idlePolls = Math.min(CAUGHT_UP_IDLE_POLLS, idlePolls + 1);
+        if (idlePolls == CAUGHT_UP_IDLE_POLLS || isCaughtUp()) {
+            caughtUpAt = QueuedKanbanState.monotonicMillis();
         }
     }
 
     @Override
     public void onFailure() {
         caughtUpAt = Long.MIN_VALUE;
-        end = new End(Long.MAX_VALUE, 0);
+        logEnd = new LogEnd(Long.MAX_VALUE, 0);
     }
 
     @Override

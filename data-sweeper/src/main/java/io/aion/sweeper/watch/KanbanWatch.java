@@ -35,12 +35,12 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
     private final Path home;
     private final WatchSettings settings;
     private final Clock clock;
-    private final ServicesView file;
-    private final DataPaths data;
+    private final ServicesView servicesView;
+    private final DataPaths dataPaths;
     private final KanbanCheckpoint checkpoint;
     private final QueuedKanbanState state;
     private final KanbanLogWatch logWatch;
-    private final QueueDrainWatch queues;
+    private final QueueDrainWatch drainWatch;
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("data-sweeper-queues").factory());
     private long savedAt;
@@ -49,66 +49,66 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
      * Creates a watcher. Tracking begins with {@link #start()}.
      *
      * @param home AION's home folder
-     * @param services the path of services.yml
-     * @param management the URL of RabbitMQ's management API
+     * @param servicesFile the path of services.yml
+     * @param managementUrl the URL of RabbitMQ's management API
      */
     public KanbanWatch(
             Path home,
             Path checkpointFile,
-            Path services,
+            Path servicesFile,
             BrokerAddress address,
             LogReaderFactory readers,
-            URI management,
+            URI managementUrl,
             WatchSettings settings,
             Clock clock) {
         this.home = home;
         this.settings = settings;
         this.clock = clock;
-        file = new ServicesView(services);
-        data = new DataPaths(home);
+        servicesView = new ServicesView(servicesFile);
+        dataPaths = new DataPaths(home);
         checkpoint = new KanbanCheckpoint(checkpointFile);
         state = new QueuedKanbanState(settings, clock);
-        logWatch = new KanbanLogWatch(readers, state, data, clock);
-        queues = new QueueDrainWatch(new ManagementQueues(management, address), logWatch.reader(), state);
+        logWatch = new KanbanLogWatch(readers, state, dataPaths, clock);
+        drainWatch = new QueueDrainWatch(new ManagementQueues(managementUrl, address), logWatch.reader(), state);
     }
 
     /** Starts following the log and polling the queues in the background. */
     public void start() {
-        file.onChange(state::setServices);
-        load();
-        savedAt = QueuedKanbanState.now();
-        data.refresh();
-        file.reload();
-        logWatch.follow();
-        long pause = settings.every().toMillis();
-        executor.scheduleWithFixedDelay(this::poll, pause, pause, TimeUnit.MILLISECONDS);
+        servicesView.onChange(state::setServices);
+        loadCheckpoint();
+        savedAt = QueuedKanbanState.monotonicMillis();
+        dataPaths.refresh();
+        servicesView.reload();
+        logWatch.startFollowing();
+        long intervalMillis = settings.pollInterval().toMillis();
+        executor.scheduleWithFixedDelay(this::poll, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override
-    public String useReason(long path) {
-        return InUseReasons.of(state.locate(path));
+    public String useReason(long pathHash) {
+        return InUseReasons.of(state.locate(pathHash));
     }
 
     @Override
-    public String unknownReason(long written) {
+    public String uncertaintyReason(long writtenAt) {
         if (!logWatch.isCaughtUp()) {
             return "AION can't see now which kanban wait";
         }
         // A file dated in the future was written before the clock was set back, so it may be older than the unseen
         // kanban.
-        boolean inFuture = written > clock.millis() + KanbanLogWatch.CURRENT_MILLIS;
-        return state.unseenBefore().filter(date -> written <= date || inFuture).isPresent()
+        boolean isInFuture = writtenAt > clock.millis() + KanbanLogWatch.CAUGHT_UP_TTL_MILLIS;
+        return state.unseenBefore().filter(date -> writtenAt <= date || isInFuture).isPresent()
                 ? "a kanban that AION has not seen may need it"
                 : "";
     }
 
     @Override
-    public long lastUse(long path) {
-        return state.lastUse(path);
+    public long lastUse(long pathHash) {
+        return state.lastUse(pathHash);
     }
 
     @Override
-    public boolean busy() {
+    public boolean isBusy() {
         return logWatch.isBusy();
     }
 
@@ -118,8 +118,8 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
             String reason = logWatch.error().isEmpty() ? " yet" : ": " + logWatch.error();
             return "AION can't see which kanban wait" + reason + ". Until it can, no rule of yours deletes a file";
         }
-        if (!queues.error().isEmpty()) {
-            return "RabbitMQ's management does not answer, so files stay longer than needed: " + queues.error();
+        if (!drainWatch.error().isEmpty()) {
+            return "RabbitMQ's management does not answer, so files stay longer than needed: " + drainWatch.error();
         }
         return state.unseenBefore()
                 .map(date -> "AION has not seen all kanban from before "
@@ -130,13 +130,13 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
 
     private void poll() {
         try {
-            state.followClock();
-            data.refresh();
-            file.reload();
-            logWatch.pollEnd();
-            queues.poll();
-            if (QueuedKanbanState.now() - savedAt >= settings.save().toMillis()) {
-                save();
+            state.checkForClockJump();
+            dataPaths.refresh();
+            servicesView.reload();
+            logWatch.pollEndOffset();
+            drainWatch.poll();
+            if (QueuedKanbanState.monotonicMillis() - savedAt >= settings.checkpointInterval().toMillis()) {
+                saveCheckpoint();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -145,7 +145,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         }
     }
 
-    private void load() {
+    private void loadCheckpoint() {
         try {
             state.read(checkpoint);
         } catch (NoSuchFileException e) {
@@ -158,8 +158,8 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
     }
 
     /** Writes a checkpoint. On a full disk the previous checkpoint remains, and a restart reads the log from there. */
-    private void save() {
-        savedAt = QueuedKanbanState.now();
+    private void saveCheckpoint() {
+        savedAt = QueuedKanbanState.monotonicMillis();
         if (!Files.isDirectory(home.resolve(RuleScope.DATA))) {
             return;
         }
@@ -178,6 +178,6 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         executor.shutdownNow();
         logWatch.close();
         Threads.runUntilInterrupted(() -> executor.awaitTermination(1, TimeUnit.SECONDS));
-        save();
+        saveCheckpoint();
     }
 }

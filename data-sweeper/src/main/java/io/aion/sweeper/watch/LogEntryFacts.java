@@ -17,27 +17,27 @@ import java.util.Optional;
  * <p>Two kinds of entry have no kanban: a progress report, and a receipt, which lists kanban that were handled without
  * output.
  *
- * @param reader the sender's input queue, from which it took the handled kanban; empty if unknown
- * @param handled IDs of the kanban that the sender has handled
- * @param way where the entry's kanban was routed
- * @param instance the sender's folder in {@code Data}; empty if unknown
+ * @param inputQueue the sender's input queue, from which it took the handled kanban; empty if unknown
+ * @param handledIds IDs of the kanban that the sender has handled
+ * @param route where the entry's kanban was routed
+ * @param instanceFolder the sender's folder in {@code Data}; empty if unknown
  */
-record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, String instance) {
+record LogEntryFacts(String inputQueue, List<String> handledIds, LoggedRoute route, String instanceFolder) {
 
     /** The destination of a logged kanban. */
     sealed interface LoggedRoute {
 
         /** The entry has no kanban, or its kanban is not in a queue that can be tracked. */
-        record Ended() implements LoggedRoute {}
+        record NoQueue() implements LoggedRoute {}
 
         /** The kanban was routed according to services.yml. */
-        record ByFile(String service, OutputRoutingKey key) implements LoggedRoute {}
+        record ByServicesFile(String service, OutputRoutingKey key) implements LoggedRoute {}
 
         /** The kanban went to the named queue. */
-        record Into(String queue) implements LoggedRoute {}
+        record NamedQueue(String queue) implements LoggedRoute {}
 
         /** The kanban went to one queue that the log does not name. It was sent manually or by another device. */
-        record IntoOne() implements LoggedRoute {}
+        record UnknownQueue() implements LoggedRoute {}
     }
 
     static LogEntryFacts read(LogEntry entry) {
@@ -46,37 +46,37 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
         if (traced.isPresent()) {
             // A microservice with `traced: yes` has named the target queue itself. Queues of other virtual hosts can't
             // be tracked.
-            boolean local = traced.get().virtualHost().isEmpty();
-            LoggedRoute way = local ? new LoggedRoute.Into(traced.get().target()) : new LoggedRoute.Ended();
+            boolean isLocal = traced.get().virtualHost().isEmpty();
+            LoggedRoute route = isLocal ? new LoggedRoute.NamedQueue(traced.get().target()) : new LoggedRoute.NoQueue();
             return new LogEntryFacts(
                     Names.beforeQueue(traced.get().service(), traced.get().number()),
                     trail.parents(),
-                    way,
-                    folder(traced.get().service(), traced.get().number()));
+                    route,
+                    folderName(traced.get().service(), traced.get().number()));
         }
         Optional<OutputRoutingKey> key = OutputRoutingKey.parse(entry.routingKey());
         // Local microservices publish to their exchange after.<service>. Other entries don't show their route.
         if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty()) {
-            return new LogEntryFacts("", List.of(), new LoggedRoute.IntoOne(), folder(trail.service(), trail.number()));
+            return new LogEntryFacts("", List.of(), new LoggedRoute.UnknownQueue(), folderName(trail.service(), trail.number()));
         }
         String service = Names.unescape(entry.exchange().substring(Names.AFTER_PREFIX.length()));
-        String reader = Names.beforeQueue(service, key.get().number());
-        String instance = folder(service, key.get().number());
+        String inputQueue = Names.beforeQueue(service, key.get().number());
+        String instanceFolder = folderName(service, key.get().number());
         if (Names.isProgressKey(entry.routingKey())) {
-            return new LogEntryFacts(reader, List.of(), new LoggedRoute.Ended(), instance);
+            return new LogEntryFacts(inputQueue, List.of(), new LoggedRoute.NoQueue(), instanceFolder);
         }
         if (Names.isReceiptKey(entry.routingKey())) {
-            return new LogEntryFacts(reader, receipt(entry), new LoggedRoute.Ended(), instance);
+            return new LogEntryFacts(inputQueue, handledIdsInReceipt(entry), new LoggedRoute.NoQueue(), instanceFolder);
         }
-        return new LogEntryFacts(reader, trail.parents(), new LoggedRoute.ByFile(service, key.get()), instance);
+        return new LogEntryFacts(inputQueue, trail.parents(), new LoggedRoute.ByServicesFile(service, key.get()), instanceFolder);
     }
 
-    private static String folder(String service, int number) {
+    private static String folderName(String service, int number) {
         return service.isEmpty() ? "" : service + "_" + number;
     }
 
     /** Returns the IDs of the kanban that a receipt reports as handled. */
-    private static List<String> receipt(LogEntry entry) {
+    private static List<String> handledIdsInReceipt(LogEntry entry) {
         try {
             return entry.receipt().stream()
                     .flatMap(trail -> trail.parents().stream())
@@ -89,7 +89,7 @@ record LogEntryFacts(String reader, List<String> handled, LoggedRoute way, Strin
     /**
      * Decodes an entry's kanban. Returns empty if it is malformed, in which case no microservice can read it either.
      */
-    static Optional<Kanban> kanban(LogEntry entry) {
+    static Optional<Kanban> decodeKanban(LogEntry entry) {
         try {
             return Optional.of(entry.decode().kanban());
         } catch (InvalidKanbanException e) {

@@ -8,7 +8,7 @@ import io.aion.messaging.connection.QueueDepths;
 import io.aion.spring.ManagementQueues;
 import io.aion.spring.ManagementQueues.QueueStats;
 import io.aion.sweeper.waiting.QueueCount;
-import io.aion.sweeper.waiting.Queues;
+import io.aion.sweeper.waiting.QueueTracker;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Collection;
@@ -57,37 +57,37 @@ final class QueueDrainWatch {
     /** Polls the statistics once. */
     void poll() {
         // The numbers (IDs) of the queues in which tracked kanban may still wait.
-        BitSet tracked = state.queueIds();
-        if (tracked.isEmpty()) {
+        BitSet trackedIds = state.queueIds();
+        if (trackedIds.isEmpty()) {
             return; // No kanban is tracked, so there is no need to ask RabbitMQ.
         }
         Map<String, QueueCount> counts = new HashMap<>();
         try {
-            management.read().forEach((name, queue) -> counts.put(name, count(queue)));
+            management.read().forEach((name, queue) -> counts.put(name, toQueueCount(queue)));
             error = "";
         } catch (IOException e) {
             error = String.valueOf(e.getMessage());
             return;
         }
         // Count a queue as not empty while some of its kanban may be in a disk buffer (a spill).
-        Queues.countSpills(counts);
+        QueueTracker.adjustForSpills(counts);
         // If a kanban's queue is unknown, all queues matter. The lowest numbers are reserved for "queue unknown", so it
         // suffices to test the first set bit.
-        boolean all = Queues.isUnknown(tracked.nextSetBit(0));
-        Predicate<String> wanted = name -> all || tracked.get(state.number(name));
+        boolean tracksAllQueues = QueueTracker.isUnknown(trackedIds.nextSetBit(0));
+        Predicate<String> isTracked = name -> tracksAllQueues || trackedIds.get(state.numberOf(name));
         // Always check the parking queues (`dead` and `unrouted`), because a kanban that was moved there still needs
         // its files.
         List<String> maybeEmpty = counts.entrySet().stream()
-                .filter(queue -> queue.getValue().held() == 0)
+                .filter(queue -> queue.getValue().depth() == 0)
                 .map(Map.Entry::getKey)
-                .filter(name -> Queues.isParking(name) || wanted.test(name))
+                .filter(name -> QueueTracker.isParkingQueue(name) || isTracked.test(name))
                 .toList();
-        Set<String> empty = confirmEmpty(maybeEmpty);
-        state.onCounts(counts, wanted, empty::contains);
+        Set<String> confirmedEmpty = confirmEmpty(maybeEmpty);
+        state.onCounts(counts, isTracked, confirmedEmpty::contains);
     }
 
     /** Converts a queue's statistics. A queue without statistics counts as not empty. */
-    private static QueueCount count(QueueStats queue) {
+    private static QueueCount toQueueCount(QueueStats queue) {
         return new QueueCount(
                 queue.hasCounts() ? queue.ready() + queue.unacknowledged() : 1,
                 queue.consumed(),
@@ -104,11 +104,11 @@ final class QueueDrainWatch {
         reader.disableDelay();
         try {
             for (String name : names) {
-                Channel open = channel(reader.connection());
-                if (open == null) {
+                Channel currentChannel = ensureChannel(reader.connection());
+                if (currentChannel == null) {
                     return Set.of();
                 }
-                if (depths.read(open, name).filter(depth -> depth.ready() == 0).isPresent()) {
+                if (depths.read(currentChannel, name).filter(depth -> depth.ready() == 0).isPresent()) {
                     empty.add(name);
                 }
             }
@@ -122,12 +122,12 @@ final class QueueDrainWatch {
         return empty;
     }
 
-    private @Nullable Channel channel(Optional<Connection> connection) throws IOException {
-        Channel open = channel;
-        if (open == null || !open.isOpen()) {
-            open = connection.isPresent() ? connection.get().createChannel() : null;
-            channel = open;
+    private @Nullable Channel ensureChannel(Optional<Connection> connection) throws IOException {
+        Channel currentChannel = channel;
+        if (currentChannel == null || !currentChannel.isOpen()) {
+            currentChannel = connection.isPresent() ? connection.get().createChannel() : null;
+            channel = currentChannel;
         }
-        return open;
+        return currentChannel;
     }
 }

@@ -5,7 +5,7 @@ import io.aion.services.ServicesFile;
 import io.aion.sweeper.waiting.LastUses;
 import io.aion.sweeper.waiting.PathHash;
 import io.aion.sweeper.waiting.QueueCount;
-import io.aion.sweeper.waiting.Queues;
+import io.aion.sweeper.waiting.QueueTracker;
 import io.aion.sweeper.waiting.TargetQueues;
 import io.aion.sweeper.waiting.WaitingKanbanIndex;
 import java.io.IOException;
@@ -24,39 +24,39 @@ import org.jspecify.annotations.Nullable;
  * kanban, the poller of RabbitMQ's statistics removes them, and sweeps look files up.
  *
  * <p>After a gap in the log or an overflow of the index, the queues may hold <em>unseen</em> kanban, whose files are
- * unknown. Queues are identified by number. {@link Queues#ONE} stands for exactly one unknown queue, and
- * {@link Queues#ANYWHERE} for any number of them. A <em>checkpoint</em> is a file that preserves this state across
+ * unknown. Queues are identified by number. {@link QueueTracker#ONE_UNKNOWN_QUEUE} stands for exactly one unknown queue, and
+ * {@link QueueTracker#ANY_QUEUES} for any number of them. A <em>checkpoint</em> is a file that preserves this state across
  * restarts.
  */
 final class QueuedKanbanState {
 
     private final Clock clock;
     private final TargetQueues targets;
-    private final Queues queues;
+    private final QueueTracker queues;
     private final WaitingKanbanIndex index;
-    private final LastUses uses = new LastUses();
-    private final WallClock wall;
+    private final LastUses lastUses = new LastUses();
+    private final ClockJumpDetector jumpDetector;
     private @Nullable LogPosition position;
     /** The last time at which kanban were missed, in epoch milliseconds. */
     private long unseenBefore;
     /** The progress in the last checkpoint. Null forces the next checkpoint to be written. */
-    private KanbanCheckpoint.@Nullable ReadProgress saved;
+    private KanbanCheckpoint.@Nullable ReadProgress savedProgress;
 
     QueuedKanbanState(WatchSettings settings, Clock clock) {
         this.clock = clock;
-        targets = new TargetQueues(settings.change().toMillis());
-        queues = new Queues(settings.delays(), targets);
-        index = new WaitingKanbanIndex(queues, path -> uses.released(path, clock.millis()));
-        wall = new WallClock(clock::millis, QueuedKanbanState::now, WallClock::uptime);
+        targets = new TargetQueues(settings.routeChangeGrace().toMillis());
+        queues = new QueueTracker(settings.margins(), targets);
+        index = new WaitingKanbanIndex(queues, pathHash -> lastUses.recordUse(pathHash, clock.millis()));
+        jumpDetector = new ClockJumpDetector(clock::millis, QueuedKanbanState::monotonicMillis, ClockJumpDetector::readUptime);
     }
 
     /** Returns the monotonic time in milliseconds. */
-    static long now() {
+    static long monotonicMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     synchronized void setServices(ServicesFile services) {
-        targets.update(services, now());
+        targets.update(services, monotonicMillis());
     }
 
     /** Returns the position up to which the log was read. */
@@ -64,13 +64,13 @@ final class QueuedKanbanState {
         return Optional.ofNullable(position);
     }
 
-    synchronized void readUntil(LogPosition last) {
-        position = last;
+    synchronized void setPosition(LogPosition lastRead) {
+        position = lastRead;
     }
 
     /** Records that unseen kanban may be queued. */
-    synchronized void markMissed() {
-        index.markMissed(now());
+    synchronized void markUnseen() {
+        index.markUnseen(monotonicMillis());
         unseenBefore = clock.millis();
     }
 
@@ -82,28 +82,28 @@ final class QueuedKanbanState {
     /**
      * Records which kanban a log entry reports as handled.
      *
-     * @param late whether the reader is still catching up with the log. The entry's kanban may then already be parked
+     * @param isCatchingUp whether the reader is still catching up with the log. The entry's kanban may then already be parked
      *     (in {@code dead} or {@code unrouted})
      * @return the numbers of the queues that received the entry's own kanban
      */
-    synchronized Set<Integer> onEntry(LogEntryFacts facts, boolean late) {
-        long now = now();
-        if (late) {
+    synchronized Set<Integer> onEntry(LogEntryFacts facts, boolean isCatchingUp) {
+        long now = monotonicMillis();
+        if (isCatchingUp) {
             queues.markMaybeParked(now);
         }
-        for (String parent : facts.handled()) {
-            index.markHandled(parent, queues.number(facts.reader()), now);
+        for (String handledId : facts.handledIds()) {
+            index.markHandled(handledId, queues.numberOf(facts.inputQueue()), now);
         }
-        return switch (facts.way()) {
-            case LogEntryFacts.LoggedRoute.Ended() -> Set.of();
-            case LogEntryFacts.LoggedRoute.Into(String queue) -> Set.of(queues.number(queue));
-            case LogEntryFacts.LoggedRoute.IntoOne() -> Set.of(Queues.ONE);
+        return switch (facts.route()) {
+            case LogEntryFacts.LoggedRoute.NoQueue() -> Set.of();
+            case LogEntryFacts.LoggedRoute.NamedQueue(String queue) -> Set.of(queues.numberOf(queue));
+            case LogEntryFacts.LoggedRoute.UnknownQueue() -> Set.of(QueueTracker.ONE_UNKNOWN_QUEUE);
             // Derive the queues from services.yml. While the reader is catching up, the queues count as unknown,
             // because the routes may have changed since the entry was sent.
-            case LogEntryFacts.LoggedRoute.ByFile(var service, var key) ->
-                (late ? Optional.<Set<String>>empty() : targets.queuesOf(service, key, now))
-                        .map(names -> names.stream().map(queues::number).collect(Collectors.toSet()))
-                        .orElse(Set.of(Queues.ANYWHERE));
+            case LogEntryFacts.LoggedRoute.ByServicesFile(var service, var key) ->
+                (isCatchingUp ? Optional.<Set<String>>empty() : targets.queuesOf(service, key, now))
+                        .map(names -> names.stream().map(queues::numberOf).collect(Collectors.toSet()))
+                        .orElse(Set.of(QueueTracker.ANY_QUEUES));
         };
     }
 
@@ -115,37 +115,37 @@ final class QueuedKanbanState {
     /**
      * Records that a kanban in the given queues refers to the files.
      *
-     * @param files the write time of each file, by path; see {@link DataPaths#withWriteTimes}
+     * @param writeTimes the write time of each file, by path; see {@link DataPaths#writeTimesOf}
      */
-    synchronized void addQueued(String id, Map<String, Long> files, Set<Integer> queueIds) {
-        files.forEach((file, written) -> {
-            long grace = LastUses.graceLeft(written, clock.millis(), wall.uptimeMillis());
+    synchronized void addQueued(String id, Map<String, Long> writeTimes, Set<Integer> queueIds) {
+        writeTimes.forEach((file, writtenAt) -> {
+            long graceMillis = LastUses.remainingGraceMillis(writtenAt, clock.millis(), jumpDetector.uptimeMillis());
             for (int queue : queueIds) {
-                if (!index.add(id, PathHash.of(file), queue, now(), grace)) {
-                    markMissed();
+                if (!index.add(id, PathHash.of(file), queue, monotonicMillis(), graceMillis)) {
+                    markUnseen();
                 }
             }
         });
     }
 
     /** Corrects the recorded last uses if the wall clock was set. */
-    synchronized void followClock() {
-        long change = wall.takeJump();
-        if (change != 0) {
-            uses.onClockChange(change, wall.uptimeMillis(), clock.millis());
-            saved = null;
+    synchronized void checkForClockJump() {
+        long jumpMillis = jumpDetector.pollJump();
+        if (jumpMillis != 0) {
+            lastUses.onClockChange(jumpMillis, jumpDetector.uptimeMillis(), clock.millis());
+            savedProgress = null;
         }
     }
 
     /** Returns the latest time at which a kanban may have needed the path, see {@link LastUses#lastUse}. */
-    synchronized long lastUse(long path) {
-        followClock();
-        return uses.lastUse(path);
+    synchronized long lastUse(long pathHash) {
+        checkForClockJump();
+        return lastUses.lastUse(pathHash);
     }
 
     /** Returns the location of a kanban that refers to the path. */
-    synchronized WaitingKanbanIndex.KanbanLocation locate(long path) {
-        return index.locate(path);
+    synchronized WaitingKanbanIndex.KanbanLocation locate(long pathHash) {
+        return index.locate(pathHash);
     }
 
     /** Returns the numbers of the queues that hold indexed kanban. */
@@ -153,21 +153,21 @@ final class QueuedKanbanState {
         return index.queueIds();
     }
 
-    synchronized int number(String queue) {
-        return queues.number(queue);
+    synchronized int numberOf(String queue) {
+        return queues.numberOf(queue);
     }
 
-    /** Processes RabbitMQ's statistics, see {@link Queues#update}. */
-    synchronized void onCounts(Map<String, QueueCount> counts, Predicate<String> wanted, Predicate<String> empty) {
-        queues.update(now(), counts, wanted, empty);
-        index.prune(now());
+    /** Processes RabbitMQ's statistics, see {@link QueueTracker#update}. */
+    synchronized void onCounts(Map<String, QueueCount> counts, Predicate<String> isTracked, Predicate<String> isConfirmedEmpty) {
+        queues.update(monotonicMillis(), counts, isTracked, isConfirmedEmpty);
+        index.prune(monotonicMillis());
     }
 
     /** Restores the state from the checkpoint. */
     synchronized void read(KanbanCheckpoint checkpoint) throws IOException {
-        KanbanCheckpoint.ReadProgress progress = checkpoint.read(index, uses, now(), clock.millis());
+        KanbanCheckpoint.ReadProgress progress = checkpoint.read(index, lastUses, monotonicMillis(), clock.millis());
         position = progress.position();
-        unseenBefore = progress.unseen();
+        unseenBefore = progress.unseenBefore();
     }
 
     /**
@@ -176,15 +176,15 @@ final class QueuedKanbanState {
     void write(KanbanCheckpoint checkpoint) throws IOException {
         KanbanCheckpoint.ReadProgress progress;
         synchronized (this) {
-            followClock();
+            checkForClockJump();
             progress = position == null ? null : new KanbanCheckpoint.ReadProgress(position, unseenBefore);
-            if (progress == null || progress.equals(saved)) {
+            if (progress == null || progress.equals(savedProgress)) {
                 return;
             }
-            index.prune(now());
-            checkpoint.write(progress, index, uses);
+            index.prune(monotonicMillis());
+            checkpoint.writeTempFile(progress, index, lastUses);
         }
         checkpoint.commit();
-        saved = progress;
+        savedProgress = progress;
     }
 }

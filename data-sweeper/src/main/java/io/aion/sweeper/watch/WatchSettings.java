@@ -1,7 +1,7 @@
 package io.aion.sweeper.watch;
 
 import io.aion.log.LogReaderSettings;
-import io.aion.sweeper.waiting.Delays;
+import io.aion.sweeper.waiting.SafetyMargins;
 import io.aion.topology.Names;
 import java.time.Duration;
 
@@ -9,12 +9,12 @@ import java.time.Duration;
  * The intervals and safety margins of {@link KanbanWatch}, which protects files from deletion while queued kanban refer
  * to them. The watch learns of the kanban from the kanban log, and polls the queues to see when the kanban have left.
  *
- * @param every interval between polls of the queues
- * @param delays how old RabbitMQ's statistics may be, and how long a kanban still counts as queued after it has left
- * @param change how long old routes may still apply after a change of {@code services.yml}
- * @param save interval between saves of the tracked state to disk
+ * @param pollInterval interval between polls of the queues
+ * @param margins how old RabbitMQ's statistics may be, and how long a kanban still counts as queued after it has left
+ * @param routeChangeGrace how long old routes may still apply after a change of {@code services.yml}
+ * @param checkpointInterval interval between saves of the tracked state to disk
  */
-public record WatchSettings(Duration every, Delays delays, Duration change, Duration save) {
+public record WatchSettings(Duration pollInterval, SafetyMargins margins, Duration routeChangeGrace, Duration checkpointInterval) {
 
     /**
      * The defaults. RabbitMQ counts its queues every 5 s and reports within 10 s, so a lag of 30 s allows for a busy
@@ -23,14 +23,14 @@ public record WatchSettings(Duration every, Delays delays, Duration change, Dura
      * again.
      */
     public static final WatchSettings DEFAULT = new WatchSettings(
-            Duration.ofSeconds(5), new Delays(30_000, 30_000), Duration.ofMinutes(1), Duration.ofMinutes(5));
+            Duration.ofSeconds(5), new SafetyMargins(30_000, 30_000), Duration.ofMinutes(1), Duration.ofMinutes(5));
 
     /**
      * The settings of the log reader. It may delay reads by 100 ms to form batches, because no file is deleted before
      * it is a minute old. It waits 20 s for the first entry, which is ample: an available stream responds within
      * milliseconds.
      */
-    static final LogReaderSettings LOG = new LogReaderSettings(
+    static final LogReaderSettings LOG_READER = new LogReaderSettings(
             Names.LOG_STREAM,
             64,
             Duration.ofMillis(100),

@@ -69,7 +69,7 @@ class ErasureAttemptTest {
         }
 
         @Override
-        public String unknownReason(long written) {
+        public String uncertaintyReason(long written) {
             return "";
         }
 
@@ -127,8 +127,8 @@ class ErasureAttemptTest {
             for (String device : List.of("far", "before")) {
                 channel.queueDeclare(Names.deviceQueue(device), true, false, false, Map.of("x-queue-type", "quorum"));
             }
-            Erasure asked = Erasure.of("e1", CLOCK.instant(), Erasure.Mark.of("4711", "key"), null)
-                    .tried(CLOCK.instant(), Set.of("scrapped"), ErasedCounts.NOTHING, List.of("more"), List.of())
+            Erasure asked = Erasure.of("e1", CLOCK.instant(), Erasure.HashedId.of("4711", "key"), null)
+                    .withAttempt(CLOCK.instant(), Set.of("scrapped"), ErasedCounts.ZERO, List.of("more"), List.of())
                     .reopened("another reason");
             ErasureAttempt attempt = new ErasureAttempt(
                     new ErasureClient(keeper -> Optional.of(address), ApiToken.readOrCreate(new AionHome(home))),
@@ -136,13 +136,13 @@ class ErasureAttemptTest {
                             home,
                             new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))),
                             waiting,
-                            () -> DatabasePaths.NOTHING,
+                            () -> DatabasePaths.EMPTY,
                             Duration.ZERO,
                             CLOCK),
                     new DataPaths(home),
                     devices,
                     asked,
-                    asked.toRequest("key", List.of("person"), false));
+                    asked.toCriteria("key", List.of("person"), false));
             attempt.run(FILE);
             assertThat(noted)
                     .extracting(
@@ -156,11 +156,11 @@ class ErasureAttemptTest {
                     .as("a file that AION can't delete does not keep the others from hearing of it")
                     .contains("free", "outside", "linked")
                     .doesNotContain("needed");
-            assertThat(attempt.retryReasons().reasons())
+            assertThat(attempt.retryReasons().messages())
                     .anyMatch(reason -> reason.startsWith("device far may not know"))
                     .noneMatch(reason -> reason.contains("outside") || reason.contains("link"))
                     .noneMatch(reason -> reason.contains("scrapped"));
-            assertThat(attempt.remains())
+            assertThat(attempt.unerasable())
                     .satisfiesExactly(
                             log -> assertThat(log).contains("from before 2026-11-01T10:00:00Z"),
                             device -> assertThat(device).startsWith("device scrapped may still have"),

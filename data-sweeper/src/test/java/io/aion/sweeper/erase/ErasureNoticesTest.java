@@ -64,15 +64,15 @@ class ErasureNoticesTest {
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
             devices.send("far", told);
             devices.send("gone", told);
-            assertThat(devices.undelivered(List.of("far", "gone"))).containsExactly("far", "gone");
+            assertThat(devices.devicesWithPendingNotices(List.of("far", "gone"))).containsExactly("far", "gone");
             GetResponse sent = channel.basicGet(queue, true);
             assertThat(sent.getProps().getAppId()).isEqualTo(Names.ERASURES_QUEUE);
-            assertThat(devices.undelivered(List.of("far"))).isEmpty();
+            assertThat(devices.devicesWithPendingNotices(List.of("far"))).isEmpty();
             devices.listen(heard::add);
             devices.listen(heard::add);
             channel.basicPublish("", Names.ERASURES_QUEUE, sent.getProps(), sent.getBody());
             Delivery delivery = Objects.requireNonNull(heard.poll(60, TimeUnit.SECONDS));
-            assertThat(ErasureNotices.read(delivery)).contains(told);
+            assertThat(ErasureNotices.parse(delivery)).contains(told);
             delivery.acknowledge();
         }
     }

@@ -16,17 +16,17 @@ class ErasureTest {
 
     private static Person asked(Erasure erasure) {
         return Objects.requireNonNull(
-                erasure.toRequest(DEVICE, List.of("person"), false).person());
+                erasure.toCriteria(DEVICE, List.of("person"), false).person());
     }
 
     private static Erasure erasure(String id, String key) {
-        return Erasure.of(id, Instant.EPOCH, Erasure.Mark.of("4711", key), null);
+        return Erasure.of(id, Instant.EPOCH, Erasure.HashedId.of("4711", key), null);
     }
 
     @Test
     void whatServicesAreToldIsOfNoUseForAnotherErasure() {
-        Erasure one = erasure("one", Erasure.key("one", DEVICE));
-        Erasure two = erasure("two", Erasure.key("two", DEVICE));
+        Erasure one = erasure("one", Erasure.hashKey("one", DEVICE));
+        Erasure two = erasure("two", Erasure.hashKey("two", DEVICE));
         assertThat(asked(one).key())
                 .isNotEqualTo(DEVICE)
                 .isNotEqualTo(asked(two).key());

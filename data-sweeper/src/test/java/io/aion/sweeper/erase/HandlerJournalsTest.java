@@ -76,7 +76,7 @@ class HandlerJournalsTest {
     @Test
     void aWriteThatIsTornAnywhereLeavesValidJson() throws IOException {
         byte[] old = "\\\"é\\\\\\\"\\u00e9 ก山힣😀\\\\".getBytes(UTF_8);
-        byte[] blank = HandlerJournals.blank(old);
+        byte[] blank = HandlerJournals.redact(old);
         for (int cut = 0; cut <= old.length; cut++) {
             for (List<byte[]> halves : List.of(List.of(old, blank), List.of(blank, old))) {
                 ByteBuffer torn = ByteBuffer.wrap(halves.getLast().clone()).put(0, halves.getFirst(), 0, cut);

@@ -54,7 +54,7 @@ class RetentionEnforcerTest {
         }
 
         @Override
-        public String unknownReason(long written) {
+        public String uncertaintyReason(long written) {
             return "";
         }
 
@@ -68,7 +68,7 @@ class RetentionEnforcerTest {
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofHours(2));
         return new RetentionEnforcer(
                 new FormerServices(new AtomicFile(home.resolve("Data/.sweeper/personal"))),
-                new FileEraser(home, kept, waiting, () -> DatabasePaths.NOTHING, Duration.ofMinutes(1), clock),
+                new FileEraser(home, kept, waiting, () -> DatabasePaths.EMPTY, Duration.ofMinutes(1), clock),
                 new ErasureClient(keeper -> Optional.empty(), ApiToken.readOrCreate(new AionHome(home))),
                 new DataPaths(home),
                 clock);
@@ -99,7 +99,7 @@ class RetentionEnforcerTest {
         var after = services("{new: {renamedFrom: old, personalData: {keep: 1h, metadata: [worker]}}, b: {}}");
         new FormerServices(note).update(before, start);
         FormerServices former = new FormerServices(note);
-        assertThat(former.fields(after)).containsExactly("worker", "person.id");
+        assertThat(former.personFields(after)).containsExactly("worker", "person.id");
         assertThat(former.update(after, start)).containsOnlyKeys("new", "old");
         former.forgetIfExpired("old", start.plusSeconds(3_599));
         assertThat(former.update(after, start)).as("its kanban may be younger").containsOnlyKeys("new", "old");
@@ -111,7 +111,7 @@ class RetentionEnforcerTest {
         RetentionEnforcer terms = terms(new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))));
         former.update(services("{door: {personalData: {keep: 1h}}}"), start);
         terms.enforce(services("{gate: {renamedFrom: door}}"));
-        assertThat(terms.all()).extracting(Term::service).contains("door");
+        assertThat(terms.statuses()).extracting(Term::service).contains("door");
         assertThat(home.resolve("Data/door_1/x")).doesNotExist();
     }
 
@@ -145,7 +145,7 @@ class RetentionEnforcerTest {
                 FileTime.from(Instant.now().plus(Duration.ofMinutes(90))));
         needed.add("Data/camera_1/frames/needed.jpg");
         KeptFiles kept = new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept")));
-        kept.keep("Data/camera_1/frames/kept.jpg");
+        kept.protect("Data/camera_1/frames/kept.jpg");
         RetentionEnforcer terms = terms(kept);
         var file = ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
@@ -165,9 +165,9 @@ class RetentionEnforcerTest {
                         "plain_1/e",
                         "unsaid_1/g",
                         "unsure_1/f");
-        Term camera = terms.all().getFirst();
-        assertThat(terms.all()).extracting(Term::service).containsExactly("camera", "door", "unsaid", "unsure");
-        assertThat(terms.all().getLast().waits()).anyMatch(reason -> reason.startsWith("all files of unsure stay"));
+        Term camera = terms.statuses().getFirst();
+        assertThat(terms.statuses()).extracting(Term::service).containsExactly("camera", "door", "unsaid", "unsure");
+        assertThat(terms.statuses().getLast().waits()).anyMatch(reason -> reason.startsWith("all files of unsure stay"));
         assertThat(camera.gone().files()).isEqualTo(2);
         assertThat(camera.waits())
                 .containsExactlyInAnyOrder(
@@ -178,9 +178,9 @@ class RetentionEnforcerTest {
                         "status-kanban is not up yet",
                         "avis-backend is not up yet");
         needed.clear();
-        kept.release("Data/camera_1/frames/kept.jpg");
+        kept.unprotect("Data/camera_1/frames/kept.jpg");
         terms.enforce(file);
-        assertThat(terms.all().getFirst().gone().files()).isEqualTo(4);
-        assertThat(terms.all().getFirst().waits()).allMatch(reason -> reason.endsWith("is not up yet"));
+        assertThat(terms.statuses().getFirst().gone().files()).isEqualTo(4);
+        assertThat(terms.statuses().getFirst().waits()).allMatch(reason -> reason.endsWith("is not up yet"));
     }
 }

@@ -21,8 +21,8 @@ class KeptFilesTest {
         Files.createFile(Files.createDirectory(home.resolve("disk/camera_1")).resolve("other.mp4"));
         Files.move(home.resolve("disk"), data);
         assertThat(kept.protectsFolder("Data")).isFalse();
-        assertThat(kept.namesIn("Data/camera_1")).containsExactly("accident.mp4");
-        kept.keep("Data/camera_1/other.mp4");
+        assertThat(kept.protectedNamesIn("Data/camera_1")).containsExactly("accident.mp4");
+        kept.protect("Data/camera_1/other.mp4");
         assertThat(Files.readAllLines(data.resolve(".sweeper/kept")))
                 .containsExactly("Data/camera_1/accident.mp4", "Data/camera_1/other.mp4");
     }
@@ -39,15 +39,15 @@ class KeptFilesTest {
         KeptFiles kept = new KeptFiles(home, new AtomicFile(folder.resolve("kept")));
         String real = "Data/camera_1/2026-12-21/accident.mp4";
         String linked = "Data/camera_1/latest/accident.mp4";
-        assertThat(kept.keep(linked)).isEqualTo(real);
-        assertThat(kept.keep(file.toString())).isEqualTo(real);
-        assertThat(kept.namesIn("Data/camera_1/2026-12-21")).containsExactly("accident.mp4");
-        kept.release(linked);
+        assertThat(kept.protect(linked)).isEqualTo(real);
+        assertThat(kept.protect(file.toString())).isEqualTo(real);
+        assertThat(kept.protectedNamesIn("Data/camera_1/2026-12-21")).containsExactly("accident.mp4");
+        kept.unprotect(linked);
         assertThat(kept.all()).isEmpty();
-        kept.keep(linked);
+        kept.protect(linked);
         Files.delete(file);
-        kept.release(real);
+        kept.unprotect(real);
         assertThat(kept.all()).isEmpty();
-        assertThatThrownBy(() -> kept.keep(disk.toString())).hasMessageContaining("not a file that AION sweeps");
+        assertThatThrownBy(() -> kept.protect(disk.toString())).hasMessageContaining("not a file that AION sweeps");
     }
 }

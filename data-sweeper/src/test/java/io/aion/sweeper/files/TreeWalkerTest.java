@@ -58,7 +58,7 @@ class TreeWalkerTest {
                             }
 
                             @Override
-                            public List<String> onlyNames(String folder) {
+                            public List<String> namesToVisit(String folder) {
                                 return List.of();
                             }
 
@@ -72,27 +72,27 @@ class TreeWalkerTest {
                             }
 
                             @Override
-                            public boolean slowly() {
+                            public boolean shouldThrottle() {
                                 return slowly;
                             }
 
                             @Override
-                            public void deleted(long bytes) {
+                            public void onDeleted(long bytes) {
                                 deleted.add(bytes);
                             }
 
                             @Override
-                            public void failed(String folder, String name, String reason) {
+                            public void onDeleteFailed(String folder, String name, String reason) {
                                 closed.add(folder + "/" + name + ": " + reason);
                             }
 
                             @Override
-                            public void skippedMount(String folder) {
+                            public void onMountSkipped(String folder) {
                                 closed.add(folder);
                             }
 
                             @Override
-                            public void unreadable(String folder, String reason) {
+                            public void onUnreadable(String folder, String reason) {
                                 closed.add(folder + ": " + reason);
                             }
                         },

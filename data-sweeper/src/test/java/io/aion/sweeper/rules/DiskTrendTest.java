@@ -15,8 +15,8 @@ class DiskTrendTest {
         DiskTrend trend = new DiskTrend();
         for (int minute = 0; minute <= minutes; minute++) {
             trend.add(
-                    Instant.EPOCH.plus(DiskTrend.STEP.multipliedBy(minute)),
-                    new Usage(100 * GB, free.applyAsLong(minute), 1_000_000, freeInodes.applyAsLong(minute)));
+                    Instant.EPOCH.plus(DiskTrend.SAMPLE_INTERVAL.multipliedBy(minute)),
+                    new DiskUsage(100 * GB, free.applyAsLong(minute), 1_000_000, freeInodes.applyAsLong(minute)));
         }
         return trend;
     }

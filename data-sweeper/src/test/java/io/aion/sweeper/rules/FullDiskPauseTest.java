@@ -13,7 +13,7 @@ class FullDiskPauseTest {
     void endsEarlyWhenTheDiskFillsFurther() {
         FullDiskPause pause = new FullDiskPause();
         assertThat(pause.isOver(81, NOW)).isTrue();
-        pause.begin(81, NOW.plusSeconds(30));
+        pause.start(81, NOW.plusSeconds(30));
         assertThat(pause.isOver(81.5, NOW.plusSeconds(29))).isFalse();
         assertThat(pause.isOver(82.5, NOW.plusSeconds(1))).isTrue();
         assertThat(pause.isOver(81, NOW.plusSeconds(30))).isTrue();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class OriginalKeysTest {
 
-    private static RulesFile.Parsed parse(String text) {
+    private static RulesFile.ParseResult parse(String text) {
         return RulesFile.parse(text.getBytes(StandardCharsets.UTF_8), Duration.ofMinutes(1));
     }
 
@@ -20,12 +20,12 @@ class OriginalKeysTest {
 
     /** The rule for a file. */
     private static String rule(RuleSet set, String folder, String name) {
-        return set.rulesFor(folder).rules().stream()
+        return set.rulesFor(folder).fileRules().stream()
                 .map(set.rules()::get)
                 .filter(rule -> rule.pattern().matches(name))
                 .findFirst()
                 .map(rule -> rule.name()
-                        + (rule.protects() ? " keeps" : " " + rule.limits().olderThan()))
+                        + (rule.protects() ? " keeps" : " " + rule.limits().maxAgeMillis()))
                 .orElse("");
     }
 
@@ -61,14 +61,14 @@ class OriginalKeysTest {
         assertThat(rule(set, "Data/front-camera_1", "the-last.csv")).endsWith("keeps");
         assertThat(rule(set, "Data/x_1", "front-camera-7.jpg")).endsWith("keeps");
         assertThat(rule(set, "Data/lidar_2", "a.csv")).endsWith("keeps");
-        assertThat(set.rules().get(set.userRules() - 1).turn()).isEqualTo(new SweepSchedule.Daily(LocalTime.of(2, 30)));
+        assertThat(set.rules().get(set.userRules() - 1).schedule()).isEqualTo(new SweepSchedule.Daily(LocalTime.of(2, 30)));
     }
 
     @Test
     void whenItSweeps() {
         String targets = "sweepTargets: [{name: a, fileExtention: [a], interval: 1}]\n";
         SweepSchedule midnight = new SweepSchedule.Daily(LocalTime.MIDNIGHT);
-        SweepSchedule tenMinutes = new SweepSchedule.Every(Duration.ofMinutes(10));
+        SweepSchedule tenMinutes = new SweepSchedule.FixedDelay(Duration.ofMinutes(10));
         for (var each : List.of(
                 List.of("", midnight),
                 List.of("sweepSettings: [{sweepStartType: alarm}]", midnight),
@@ -79,7 +79,7 @@ class OriginalKeysTest {
                             .rules()
                             .orElseThrow()
                             .getFirst()
-                            .turn())
+                            .schedule())
                     .as(each.getFirst().toString())
                     .isEqualTo(each.getLast());
         }
@@ -87,7 +87,7 @@ class OriginalKeysTest {
 
     @Test
     void namesFaultsWithTheirLines() {
-        RulesFile.Parsed parsed = parse("""
+        RulesFile.ParseResult parsed = parse("""
             sweepTargets:
               - name: a
                 interval: soon
@@ -115,7 +115,7 @@ class OriginalKeysTest {
 
     @Test
     void targetsWithoutADatabaseGetAWarning() {
-        RulesFile.Parsed parsed = parse("sweepTargets: [{name: a, fileExtention: [jpg], interval: 1}]");
+        RulesFile.ParseResult parsed = parse("sweepTargets: [{name: a, fileExtention: [jpg], interval: 1}]");
         assertThat(parsed.rules()).isPresent();
         assertThat(parsed.faults()).singleElement().asString().contains("warning", "no 'database'", "MYSQL_*");
         assertThat(parse("rules: [{service: camera, olderThan: 1d}]").faults()).isEmpty();

@@ -34,23 +34,23 @@ class RuleSetTest {
                 "Data/a_1/received/.in-hand/arriving/k/files")) {
             assertThat(set.rulesFor(folder)).as(folder).isEqualTo(new FolderRules(List.of(), List.of(), true));
         }
-        assertThat(set.rulesFor("Data/a_1/payload").rules())
+        assertThat(set.rulesFor("Data/a_1/payload").fileRules())
                 .as("its own rule only")
                 .containsExactly(1);
-        assertThat(set.rulesFor("Data/a_1/payload/x").rules()).isEmpty();
+        assertThat(set.rulesFor("Data/a_1/payload/x").fileRules()).isEmpty();
         String kanban = "/received/11111111-2222-8333-8444-555555555555";
-        assertThat(set.rulesFor("Data/a_1" + kanban).rules()).containsExactly(0, 3);
-        assertThat(set.rulesFor("Data/a_1" + kanban + "/day").rules()).containsExactly(0, 3);
-        assertThat(set.rulesFor("Data/a_1/received").rules()).containsExactly(0);
-        assertThat(set.rulesFor("Data/a_1/received/inbox").rules())
+        assertThat(set.rulesFor("Data/a_1" + kanban).fileRules()).containsExactly(0, 3);
+        assertThat(set.rulesFor("Data/a_1" + kanban + "/day").fileRules()).containsExactly(0, 3);
+        assertThat(set.rulesFor("Data/a_1/received").fileRules()).containsExactly(0);
+        assertThat(set.rulesFor("Data/a_1/received/inbox").fileRules())
                 .as("of the microservice itself")
                 .containsExactly(0);
-        assertThat(set.rulesFor("Data/a_1/day/received").rules()).containsExactly(0);
+        assertThat(set.rulesFor("Data/a_1/day/received").fileRules()).containsExactly(0);
         assertThat(RuleSet.isKanbanFolder("Data/received_1" + kanban)).isTrue();
         assertThat(RuleSet.isKanbanFolder("Data/received_1/received")).isFalse();
         assertThat(RuleSet.isKanbanFolder("Data/received_1/received/inbox")).isFalse();
-        assertThat(set.rulesFor("run/a-001").rules()).containsExactly(2);
-        assertThat(set.rulesFor("run").rules()).isEmpty();
+        assertThat(set.rulesFor("run/a-001").fileRules()).containsExactly(2);
+        assertThat(set.rulesFor("run").fileRules()).isEmpty();
         assertThat(set.rules().get(2).pattern().matches("output.log.3")).isTrue();
         assertThat(set.rules().get(2).pattern().matches("output.log")).isFalse();
         assertThat(set.rules().get(2).pattern().matches("record")).isFalse();
@@ -59,12 +59,12 @@ class RuleSetTest {
     @Test
     void aServiceHasAFolderForEachNumber() {
         RuleSet set = set("rules: [{service: cam, olderThan: 1d}, {folder: Data/cam_1/x, olderThan: 1d}]");
-        assertThat(set.rulesFor("Data/cam_1").rules()).containsExactly(0);
-        assertThat(set.rulesFor("Data/cam_12/x/y").rules()).containsExactly(0);
-        assertThat(set.rulesFor("Data/cam_1/x").rules()).containsExactly(0, 1);
-        assertThat(set.rulesFor("Data/cam_1/xy").rules()).containsExactly(0);
+        assertThat(set.rulesFor("Data/cam_1").fileRules()).containsExactly(0);
+        assertThat(set.rulesFor("Data/cam_12/x/y").fileRules()).containsExactly(0);
+        assertThat(set.rulesFor("Data/cam_1/x").fileRules()).containsExactly(0, 1);
+        assertThat(set.rulesFor("Data/cam_1/xy").fileRules()).containsExactly(0);
         for (String other : List.of("Data", "Data/cam", "Data/cam_", "Data/cam_a", "Data/cam_1a", "Data/camera_1")) {
-            assertThat(set.rulesFor(other).rules()).as(other).isEmpty();
+            assertThat(set.rulesFor(other).fileRules()).as(other).isEmpty();
         }
     }
 }

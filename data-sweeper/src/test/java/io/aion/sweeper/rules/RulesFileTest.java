@@ -17,7 +17,7 @@ class RulesFileTest {
     private static final Duration GRACE = Duration.ofMinutes(1);
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
-    private static RulesFile.Parsed parse(String text) {
+    private static RulesFile.ParseResult parse(String text) {
         return RulesFile.parse(text.getBytes(StandardCharsets.UTF_8), GRACE);
     }
 
@@ -38,7 +38,7 @@ class RulesFileTest {
 
     @Test
     void readsEveryKey() {
-        RulesFile.Parsed parsed = parse("""
+        RulesFile.ParseResult parsed = parse("""
             rules:
               - service: camera
                 pattern: '*.jpg'
@@ -64,16 +64,16 @@ class RulesFileTest {
                                 new SweepRule.Limits(Duration.ofDays(7).toMillis(), 1_000, 1_610_612_736L, 10, false),
                                 GRACE,
                                 true,
-                                new SweepSchedule.Every(Duration.ofHours(1)),
+                                new SweepSchedule.FixedDelay(Duration.ofHours(1)),
                                 true),
                         new SweepRule(
                                 "line 11: Data/lidar_1/scans/",
                                 new RuleScope.Folder("Data/lidar_1/scans"),
                                 NamePattern.ALL,
-                                new SweepRule.Limits(SweepRule.NONE, SweepRule.NONE, 500_000_000, 0, false),
+                                new SweepRule.Limits(SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 500_000_000, 0, false),
                                 GRACE,
                                 false,
-                                new SweepSchedule.Every(Duration.ofMinutes(10)),
+                                new SweepSchedule.FixedDelay(Duration.ofMinutes(10)),
                                 false),
                         new SweepRule(
                                 "line 13: Data/planner_1/maps",
@@ -81,19 +81,19 @@ class RulesFileTest {
                                 NamePattern.ALL,
                                 new SweepRule.Limits(
                                         Duration.ofMinutes(12 * 60 + 10).toMillis(),
-                                        SweepRule.NONE,
-                                        SweepRule.NONE,
+                                        SweepRule.NO_LIMIT,
+                                        SweepRule.NO_LIMIT,
                                         0,
                                         true),
                                 GRACE,
                                 false,
-                                new SweepSchedule.Every(Duration.ofMinutes(10)),
+                                new SweepSchedule.FixedDelay(Duration.ofMinutes(10)),
                                 false));
     }
 
     @Test
     void namesEveryFaultWithItsLineAndCure() {
-        RulesFile.Parsed parsed = parse("""
+        RulesFile.ParseResult parsed = parse("""
             rules:
               - folder: /var/lib/aion/Data/a
                 olderThan: 7
@@ -136,7 +136,7 @@ class RulesFileTest {
         List<String> saving = List.of("folder", "service", "pattern", "keepLast");
         for (String key : List.of("folder", "service", "pattern", "keepLast", "olderThan", "maxFiles", "every")) {
             String others = key.equals("pattern") ? "maxSize: 1G, service: a" : "maxSize: 1G, pattern: '*.jpg'";
-            RulesFile.Parsed parsed =
+            RulesFile.ParseResult parsed =
                     parse("ignoreMicroservices: [{microservice: b}]\nrules: [{" + others + ", " + key + ": }]");
             assertThat(parsed.faults())
                     .as(key)

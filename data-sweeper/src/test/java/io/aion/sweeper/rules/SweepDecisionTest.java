@@ -41,7 +41,7 @@ class SweepDecisionTest {
             files.add(new File(random.nextInt(rules.size()), written, random.nextLong(20_000)));
         }
         SpaceToFree need = random.nextBoolean()
-                ? SpaceToFree.NOTHING
+                ? SpaceToFree.NONE
                 : new SpaceToFree(random.nextLong(1_000_000), random.nextInt(100));
         List<Outcome> outcomes = decide(rules, files, need);
         for (int rule = 0; rule < rules.size(); rule++) {
@@ -68,14 +68,14 @@ class SweepDecisionTest {
                 new RuleScope.Folder("Data"),
                 NamePattern.ALL,
                 new SweepRule.Limits(
-                        random.nextBoolean() ? SweepRule.NONE : DAY * random.nextInt(400),
-                        random.nextBoolean() ? SweepRule.NONE : random.nextInt(100),
-                        random.nextBoolean() ? SweepRule.NONE : random.nextInt(1_000_000),
+                        random.nextBoolean() ? SweepRule.NO_LIMIT : DAY * random.nextInt(400),
+                        random.nextBoolean() ? SweepRule.NO_LIMIT : random.nextInt(100),
+                        random.nextBoolean() ? SweepRule.NO_LIMIT : random.nextInt(1_000_000),
                         random.nextBoolean() ? 0 : random.nextInt(100),
                         false),
                 Duration.ofMillis(GRACE),
                 random.nextBoolean(),
-                new SweepSchedule.Every(Duration.ZERO),
+                new SweepSchedule.FixedDelay(Duration.ZERO),
                 false);
     }
 
@@ -90,9 +90,9 @@ class SweepDecisionTest {
         }
         return files.stream()
                 .map(file -> {
-                    boolean stays = decision.surelyStays(file.rule(), file.written());
+                    boolean stays = decision.isCertainlyKept(file.rule(), file.written());
                     FileVerdict verdict = decision.decide(file.rule(), file.rule(), file.written(), file.bytes());
-                    assertThat(stays && verdict.deletes())
+                    assertThat(stays && verdict.isDeletion())
                             .as("surely stays, and goes")
                             .isFalse();
                     return new Outcome(file, verdict);
@@ -106,9 +106,9 @@ class SweepDecisionTest {
         List<File> left = new ArrayList<>();
         for (Outcome outcome : outcomes) {
             long age = NOW - outcome.file().written();
-            boolean old = limits.olderThan() != SweepRule.NONE && age > limits.olderThan() && age >= GRACE;
+            boolean old = limits.maxAgeMillis() != SweepRule.NO_LIMIT && age > limits.maxAgeMillis() && age >= GRACE;
             if (outcome.verdict() == FileVerdict.FULL) {
-                assertThat(rule.whenFull()).isTrue();
+                assertThat(rule.deletesWhenFull()).isTrue();
             }
             boolean byRule = outcome.verdict() == FileVerdict.OLD || outcome.verdict() == FileVerdict.OVER;
             (byRule ? gone : left).add(outcome.file());
@@ -162,7 +162,7 @@ class SweepDecisionTest {
                 .map(Outcome::file)
                 .toList();
         long bytes = gone.stream().mapToLong(SweepDecisionTest::blocks).sum();
-        if (!need.any()) {
+        if (!need.isNeeded()) {
             assertThat(gone).isEmpty();
         } else if (!left.isEmpty()) {
             assertThat(bytes).isGreaterThanOrEqualTo(need.bytes());
@@ -191,13 +191,13 @@ class SweepDecisionTest {
                 "r",
                 new RuleScope.Folder("Data"),
                 NamePattern.ALL,
-                new SweepRule.Limits(30 * DAY, 1, SweepRule.NONE, 0, false),
+                new SweepRule.Limits(30 * DAY, 1, SweepRule.NO_LIMIT, 0, false),
                 Duration.ofMillis(GRACE),
                 false,
-                new SweepSchedule.Every(Duration.ZERO),
+                new SweepSchedule.FixedDelay(Duration.ZERO),
                 false);
         List<File> files = List.of(new File(0, NOW + 365 * DAY, 1), new File(0, NOW - DAY, 1));
-        assertThat(decide(List.of(rule), files, SpaceToFree.NOTHING))
+        assertThat(decide(List.of(rule), files, SpaceToFree.NONE))
                 .extracting(Outcome::verdict)
                 .containsExactly(FileVerdict.OVER, FileVerdict.WITHIN);
     }

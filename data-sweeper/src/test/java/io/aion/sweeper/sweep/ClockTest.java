@@ -101,10 +101,10 @@ class ClockTest {
         morning(data, to1970);
         clock.set = to1970;
         SweepClock calendar = new SweepClock(data, clock, new SteadyClock(clock, () -> 0));
-        assertThat(calendar.now().believed()).isLessThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
+        assertThat(calendar.now().trustedNow()).isLessThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
         clock.set = Duration.ofHours(9);
         assertThat(calendar.now().hasJumped()).isFalse();
-        assertThat(calendar.now().believed()).isGreaterThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
+        assertThat(calendar.now().trustedNow()).isGreaterThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
     }
 
     /** They were written a few minutes ago, and their dates say that it was decades. */

@@ -66,7 +66,7 @@ class DeviceTest {
         RulesSource rules = new RulesSource(
                 home.resolve("config/data-sweeper.yml"),
                 new AtomicFile(home.resolve("Data/.sweeper/rules.yml")),
-                SETTINGS.grace());
+                SETTINGS.minAge());
         World world = new World(random);
         Map<String, AutoCloseable> open = new HashMap<>();
         for (int sweep = 0; sweep < 8; sweep++) {
@@ -153,7 +153,7 @@ class DeviceTest {
             }
 
             @Override
-            public String unknownReason(long written) {
+            public String uncertaintyReason(long written) {
                 return waiting.hasUnseen() ? "unseen" : "";
             }
 

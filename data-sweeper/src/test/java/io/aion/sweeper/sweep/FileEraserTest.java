@@ -29,8 +29,8 @@ class FileEraserTest {
         Path recent = Files.writeString(frames.resolve("recent"), "picture");
         FileEraser.ErasureRun look = look(home);
         long end = day.plusSeconds(60).toEpochMilli();
-        look.eraseFolders("camera", List.of("frames"), entry -> entry.modified() < end);
-        assertThat(look.files()).isEqualTo(1);
+        look.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
+        assertThat(look.fileCount()).isEqualTo(1);
         assertThat(restored).doesNotExist();
         assertThat(recent).exists();
     }
@@ -47,13 +47,13 @@ class FileEraserTest {
         Path old = Files.writeString(usb.resolve("old"), "picture");
         long end = Instant.now().minusSeconds(3_600).toEpochMilli();
         FileEraser.ErasureRun before = look(home);
-        before.eraseFolders("camera", List.of("frames"), entry -> entry.modified() < end);
-        assertThat(before.remains()).isEmpty();
+        before.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
+        assertThat(before.unerasable()).isEmpty();
         Files.setLastModifiedTime(old, FileTime.fromMillis(end - 1));
         FileEraser.ErasureRun after = look(home);
-        after.eraseFolders("camera", List.of("frames"), entry -> entry.modified() < end);
-        assertThat(after.remains()).singleElement().asString().contains("behind a link");
-        assertThat(after.retryReasons().reasons()).as("what to try again for").isEmpty();
+        after.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
+        assertThat(after.unerasable()).singleElement().asString().contains("behind a link");
+        assertThat(after.retryReasons().messages()).as("what to try again for").isEmpty();
         assertThat(old).exists();
     }
 
@@ -62,7 +62,7 @@ class FileEraserTest {
                         home,
                         new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))),
                         new NothingInUse(),
-                        () -> DatabasePaths.NOTHING,
+                        () -> DatabasePaths.EMPTY,
                         Duration.ofMinutes(1),
                         Clock.systemUTC())
                 .startRun(false);

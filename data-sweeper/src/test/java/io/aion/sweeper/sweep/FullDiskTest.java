@@ -3,8 +3,8 @@ package io.aion.sweeper.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.aion.sweeper.files.Disk;
-import io.aion.sweeper.rules.Usage;
+import io.aion.sweeper.files.DiskMeter;
+import io.aion.sweeper.rules.DiskUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,13 +96,13 @@ class FullDiskTest {
             assertThat(plan.disks().getFirst().usedPercent()).isEqualTo(100);
             sweeper.start();
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-            while (new Disk(home).usage().used() > 70.5 && System.nanoTime() < end) {
+            while (new DiskMeter(home).usage().usedBytesPercent() > 70.5 && System.nanoTime() < end) {
                 Thread.onSpinWait();
             }
             sweeper.sweep().get(50, TimeUnit.SECONDS);
         }
-        Usage usage = new Disk(home).usage();
-        assertThat(usage.used()).isBetween(68.0, 70.5);
+        DiskUsage usage = new DiskMeter(home).usage();
+        assertThat(usage.usedBytesPercent()).isBetween(68.0, 70.5);
         assertThat(home.resolve("run/camera-001/output.log.1")).doesNotExist();
         assertThat(home.resolve("Data/recorder_1/received")).isEmptyDirectory();
         assertThat(home.resolve("run/camera-001/output.log")).exists();
@@ -148,12 +148,12 @@ class FullDiskTest {
                 files++;
             }
         } catch (IOException e) {
-            assertThat(new Disk(home).usage().freeInodes()).isZero();
+            assertThat(new DiskMeter(home).usage().freeInodes()).isZero();
         }
         try (Sweeper sweeper = sweeper()) {
             Swept swept = sweeper.sweep().get(50, TimeUnit.SECONDS);
             assertThat(swept.files()).isBetween(300L, 310L);
-            assertThat(new Disk(home).usage().usedInodes()).isBetween(69.0, 71.0);
+            assertThat(new DiskMeter(home).usage().usedInodesPercent()).isBetween(69.0, 71.0);
             assertThat(sweeper.history()).hasSize(1);
         }
     }
@@ -168,13 +168,13 @@ class FullDiskTest {
         try (Sweeper sweeper = Sweepers.of(home, slow, Clock.offset(Clock.systemUTC(), MONTH))) {
             sweeper.start();
             for (int level = 84; level <= 92; level += 4) {
-                long gone = sweeper.files();
-                while (usedBytes() <= level && sweeper.files() == gone) {
+                long gone = sweeper.deletedFiles();
+                while (usedBytes() <= level && sweeper.deletedFiles() == gone) {
                     write("Data/camera_1/" + files++, 160_000, 0);
                 }
                 await("a sweep at " + level + " %")
                         .atMost(Duration.ofSeconds(20))
-                        .until(() -> sweeper.files() > gone);
+                        .until(() -> sweeper.deletedFiles() > gone);
             }
         }
     }
@@ -194,7 +194,7 @@ class FullDiskTest {
                 write("Data/camera_1/" + i, 80_000, -i);
                 most = Math.max(most, usedBytes());
             }
-            assertThat(sweeper.files()).isPositive();
+            assertThat(sweeper.deletedFiles()).isPositive();
         }
         assertThat(most).isBetween(80.0, 95.0);
     }

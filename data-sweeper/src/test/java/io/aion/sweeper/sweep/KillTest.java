@@ -47,7 +47,7 @@ class KillTest {
             for (int i = 0; i < FILES; i++) {
                 Files.writeString(camera.resolve(kill + "." + i), "picture");
             }
-            kept.keep("Data/camera_1/" + kill + "." + random.nextInt(FILES));
+            kept.protect("Data/camera_1/" + kill + "." + random.nextInt(FILES));
             killAfter(random.nextInt(30_000_000));
         }
         try (Sweeper sweeper = Sweepers.of(home, SETTINGS, Victim.CLOCK)) {

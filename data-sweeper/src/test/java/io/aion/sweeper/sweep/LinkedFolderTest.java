@@ -123,13 +123,13 @@ class LinkedFolderTest {
     void aFileThereIsKnownByItsRealPathToo() throws Exception {
         scene.rules(CAMERA);
         Path needed = scene.file(usb + "/camera/dead/kanban.json");
-        assertThat(scene.kept().keep(picture.toString())).isEqualTo("Data/camera_1/day/1.jpg");
+        assertThat(scene.kept().protect(picture.toString())).isEqualTo("Data/camera_1/day/1.jpg");
         assertThat(scene.sweep().files()).isZero();
         assertThat(needed).exists();
 
         DataPaths data = new DataPaths(scene.home());
         data.refresh();
-        assertThat(data.references().inData(picture.toString())).contains("Data/camera_1/day/1.jpg");
+        assertThat(data.references().toDataPath(picture.toString())).contains("Data/camera_1/day/1.jpg");
     }
 
     @Test
@@ -137,6 +137,6 @@ class LinkedFolderTest {
         FileEraser.ErasureRun look = scene.erasure();
         look.eraseFolders("camera", List.of("day"), entry -> true);
         assertThat(picture).doesNotExist();
-        assertThat(look.remains()).isEmpty();
+        assertThat(look.unerasable()).isEmpty();
     }
 }

@@ -33,11 +33,11 @@ class LookAlikeNamesTest {
         scene.file("Data/camera_1/" + STORED + "/1.jpg");
         scene.rules(
                 "rules: [{service: camera, olderThan: 7d}]\nignoreMicroservices: [{fileName: [" + TYPED + ".png]}]");
-        scene.kept().keep("Data/camera_1/" + TYPED + ".jpg");
-        scene.kept().keep("Data/camera_1/" + TYPED);
+        scene.kept().protect("Data/camera_1/" + TYPED + ".jpg");
+        scene.kept().protect("Data/camera_1/" + TYPED);
         assertThat(scene.sweep().files()).isZero();
 
-        scene.kept().release("Data/camera_1/" + TYPED);
+        scene.kept().unprotect("Data/camera_1/" + TYPED);
         assertThat(scene.sweep().files()).isEqualTo(1);
     }
 

@@ -95,12 +95,12 @@ class ReceivedOnSecondDiskTest {
         Path picture = scene.file(usb + "/" + KANBAN + "/1.jpg");
         scene.rules("rules: [{service: recorder, olderThan: 7d}]");
         String name = RECEIVED + "/" + KANBAN + "/1.jpg";
-        assertThat(scene.kept().keep(picture.toString())).isEqualTo(name);
+        assertThat(scene.kept().protect(picture.toString())).isEqualTo(name);
         assertThat(scene.sweep().files()).isZero();
 
         DataPaths data = new DataPaths(scene.home());
         data.refresh();
-        assertThat(data.references().inData(picture.toString())).contains(name);
+        assertThat(data.references().toDataPath(picture.toString())).contains(name);
     }
 
     @Test
@@ -126,7 +126,7 @@ class ReceivedOnSecondDiskTest {
             FileEraser.ErasureRun look = scene.erasure();
             look.eraseFolders("recorder", List.of(folder), entry -> true);
             assertThat(picture).doesNotExist();
-            assertThat(look.remains()).isEmpty();
+            assertThat(look.unerasable()).isEmpty();
         }
     }
 }

@@ -45,7 +45,7 @@ record SweepScene(Path home) {
     }
 
     FileEraser.ErasureRun erasure() throws IOException {
-        return new FileEraser(home, kept(), new NothingInUse(), () -> DatabasePaths.NOTHING, CALM.grace(), LATER)
+        return new FileEraser(home, kept(), new NothingInUse(), () -> DatabasePaths.EMPTY, CALM.minAge(), LATER)
                 .startRun(false);
     }
 }

@@ -82,7 +82,7 @@ class SweeperTest {
         Path own = home.resolve("Data/.sweeper");
         kept = new KeptFiles(home, new AtomicFile(own.resolve("kept")));
         RulesSource source = new RulesSource(
-                home.resolve("config/data-sweeper.yml"), new AtomicFile(own.resolve("rules.yml")), CALM.grace());
+                home.resolve("config/data-sweeper.yml"), new AtomicFile(own.resolve("rules.yml")), CALM.minAge());
         sweeper = new Sweeper(home, own, CALM, source, kept, waiting, Clock.offset(Clock.systemUTC(), time));
     }
 
@@ -131,7 +131,7 @@ class SweeperTest {
             }
 
             @Override
-            public String unknownReason(long written) {
+            public String uncertaintyReason(long written) {
                 return "";
             }
 
@@ -146,8 +146,8 @@ class SweeperTest {
             }
         };
         long then = Instant.now().plus(Duration.ofDays(5)).toEpochMilli();
-        uses.released(PathHash.of("Data/camera_1/used"), then);
-        uses.released(PathHash.of("Data/camera_1/day"), then);
+        uses.recordUse(PathHash.of("Data/camera_1/used"), then);
+        uses.recordUse(PathHash.of("Data/camera_1/day"), then);
         later(Duration.ofDays(8));
         assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).files())
                 .extracting(line -> line.goes() + " " + line.reason() + " " + line.files())
@@ -185,8 +185,8 @@ class SweeperTest {
                     file("d/" + i + ".jpg"), FileTime.from(Instant.now().plusSeconds(100 + i)));
         }
         file("other.txt");
-        kept.keep("Data/camera_1/d/0.jpg");
-        kept.keep(camera.resolve("d/1.jpg").toString());
+        kept.protect("Data/camera_1/d/0.jpg");
+        kept.protect(camera.resolve("d/1.jpg").toString());
         later(MONTH);
         SweepPlan plan = sweeper.plan().get(50, TimeUnit.SECONDS);
         assertThat(plan.files())
@@ -199,7 +199,7 @@ class SweeperTest {
         assertThat(sweep().files()).isEqualTo(2);
         assertThat(left()).containsExactly("d/0.jpg", "d/1.jpg", "d/4.jpg", "d/5.jpg", "other.txt");
         assertThat(sweeper.keptCount(FileVerdict.KEPT)).isEqualTo(2);
-        kept.release("Data/camera_1/d/0.jpg");
+        kept.unprotect("Data/camera_1/d/0.jpg");
         assertThat(sweep().files()).isEqualTo(1);
         assertThat(sweeper.history()).hasSize(2);
     }

@@ -22,7 +22,7 @@ final class Sweepers {
                 new RulesSource(
                         home.resolve("config/data-sweeper.yml"),
                         new AtomicFile(own.resolve("rules.yml")),
-                        settings.grace()),
+                        settings.minAge()),
                 new KeptFiles(home, new AtomicFile(own.resolve("kept"))),
                 new NothingInUse(),
                 clock);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.sweeper.rules.Database;
+import io.aion.sweeper.rules.DatabaseSettings;
 import io.aion.sweeper.rules.RulesFile;
 import io.aion.sweeper.watch.DataPaths;
 import java.io.IOException;
@@ -77,11 +77,11 @@ class DatabasePasswordTest {
             Thread.ofVirtual().start(learned);
             String file = "database: {host: 127.0.0.1, port: %d, name: a, user: b, password: '${secret:factory}'%s}"
                     .formatted(server.getLocalPort(), moreKeys);
-            Database database = RulesFile.parse(file.getBytes(US_ASCII), Duration.ZERO)
+            DatabaseSettings database = RulesFile.parse(file.getBytes(US_ASCII), Duration.ZERO)
                     .database()
                     .orElseThrow();
             String trouble =
-                    new Tables(home, new DataPaths(home)).read(database).error();
+                    new IgnoreTableReader(home, new DataPaths(home)).read(database).error();
             return new Outcome(learned.get(), trouble);
         }
     }

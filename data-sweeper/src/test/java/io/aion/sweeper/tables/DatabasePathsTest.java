@@ -15,7 +15,7 @@ class DatabasePathsTest {
     private static final Path HOME = Path.of("/mnt/Data/aion");
 
     private static DatabasePaths of(String value) {
-        DatabasePaths.Collector found = new DatabasePaths.Collector(10, HOME, DATA);
+        DatabasePaths.Builder found = new DatabasePaths.Builder(10, HOME, DATA);
         assertThat(found.add("other/thing")).isTrue();
         assertThat(found.add(value)).isTrue();
         return found.build();
@@ -85,7 +85,7 @@ class DatabasePathsTest {
 
     @Test
     void takesNoMoreThanItHasRoomFor() {
-        DatabasePaths.Collector found = new DatabasePaths.Collector(10_000, HOME, DATA);
+        DatabasePaths.Builder found = new DatabasePaths.Builder(10_000, HOME, DATA);
         for (int i = 0; i < 10_000; i++) {
             assertThat(found.add("f" + i)).isTrue();
         }

@@ -58,7 +58,7 @@ class LastUsesTest {
         }
 
         private void use(long file) {
-            long covered = LastUses.graceLeft(written.getOrDefault(file, 0L), date(), up);
+            long covered = LastUses.remainingGraceMillis(written.getOrDefault(file, 0L), date(), up);
             long needed = random.nextLong(random.nextBoolean() ? MINUTE : HOUR);
             pass(needed / 2);
             if (random.nextInt(10) == 0) {
@@ -67,12 +67,12 @@ class LastUsesTest {
             pass(needed - needed / 2);
             used.put(file, now);
             if (needed >= covered) {
-                uses.released(file, date());
+                uses.recordUse(file, date());
             }
         }
 
         private void setByAPerson() {
-            if (up >= LastUses.SYNCED_UPTIME) {
+            if (up >= LastUses.CLOCK_SYNC_UPTIME_MILLIS) {
                 set(random.nextLong(-3 * DAY, 3 * DAY));
             }
         }
@@ -102,7 +102,7 @@ class LastUsesTest {
                 long file = random.nextInt(1, 30);
                 written.put(file, date());
                 pass(random.nextLong(MINUTE));
-                uses.released(file, date());
+                uses.recordUse(file, date());
                 used.put(file, now);
             }
             set(off);
@@ -136,9 +136,9 @@ class LastUsesTest {
     void aMillionFilesThatAreUsedWhenTheyAreWrittenLeaveTheOthersAlone() throws IOException {
         LastUses uses = new LastUses();
         long date = 20_000 * DAY;
-        assertThat(LastUses.graceLeft(date - 5_000, date, DAY)).isGreaterThan(8 * MINUTE);
+        assertThat(LastUses.remainingGraceMillis(date - 5_000, date, DAY)).isGreaterThan(8 * MINUTE);
         for (long old = 0; old < 50_000; old++) {
-            uses.released(PathHash.of("Data/camera_1/" + old), date);
+            uses.recordUse(PathHash.of("Data/camera_1/" + old), date);
         }
         long longer = LongStream.range(0, 1_000_000)
                 .filter(file -> uses.lastUse(PathHash.of("Data/camera_2/" + file)) > 0)

@@ -9,7 +9,7 @@ public final class NothingInUse implements FilesInUse {
     }
 
     @Override
-    public String unknownReason(long written) {
+    public String uncertaintyReason(long written) {
         return "";
     }
 

@@ -49,10 +49,10 @@ class WaitingKanbanIndexTest {
     void aKanbanThatMovesIntoAQueueThatWasEmptyStillWaits() {
         TargetQueues ways = new TargetQueues(0);
         ways.update(file("a", "b"), 0);
-        Queues queues = new Queues(new Delays(10, 10), ways);
+        QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), ways);
         WaitingKanbanIndex waiting = new WaitingKanbanIndex(queues, path -> {});
         long path = PathHash.of("Data/camera_1/1");
-        waiting.add("k", path, Queues.ONE, 0, 0);
+        waiting.add("k", path, QueueTracker.ONE_UNKNOWN_QUEUE, 0, 0);
         for (int now = 100; now < 1_000; now += 20) {
             if (now == 500) {
                 ways.update(file("b"), now);
@@ -61,7 +61,7 @@ class WaitingKanbanIndexTest {
             String empty = Names.beforeQueue(now < 500 ? "b" : "a", 1);
             queues.update(
                     now,
-                    Map.of(full, new QueueCount(1, 0, false), empty, QueueCount.NOTHING),
+                    Map.of(full, new QueueCount(1, 0, false), empty, QueueCount.EMPTY),
                     _ -> true,
                     name -> !name.equals(full));
             waiting.prune(now);
@@ -75,19 +75,19 @@ class WaitingKanbanIndexTest {
     void aKanbanInASpillWaitsAlthoughItsQueueIsEmpty() {
         TargetQueues ways = new TargetQueues(0);
         ways.update(file("a"), 0);
-        Queues queues = new Queues(new Delays(10, 10), ways);
+        QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), ways);
         WaitingKanbanIndex waiting = new WaitingKanbanIndex(queues, path -> {});
         String queue = Names.beforeQueue("a", 1);
         long path = PathHash.of("Data/camera_1/1");
-        waiting.add("k", path, queues.number(queue), 0, 0);
+        waiting.add("k", path, queues.numberOf(queue), 0, 0);
 
         for (int now = 100; now < 1_000; now += 20) {
-            Map<String, QueueCount> counts = new HashMap<>(Map.of(queue, QueueCount.NOTHING));
+            Map<String, QueueCount> counts = new HashMap<>(Map.of(queue, QueueCount.EMPTY));
             if (now < 500) {
                 counts.put(Names.spillQueue(queue), new QueueCount(1, 0, false));
                 assertThat(waiting.locate(path)).isNotInstanceOf(WaitingKanbanIndex.KanbanLocation.Nowhere.class);
             }
-            Queues.countSpills(counts);
+            QueueTracker.adjustForSpills(counts);
             queues.update(now, counts, _ -> true, _ -> true);
             waiting.prune(now);
         }
@@ -104,13 +104,13 @@ class WaitingKanbanIndexTest {
     /** More than there is room for: then any file may be needed, until all have gone. */
     @Test
     void aMillionKanban() {
-        Delays delays = new Delays(10, 10);
-        Queues queues = new Queues(delays, new TargetQueues(0));
+        SafetyMargins delays = new SafetyMargins(10, 10);
+        QueueTracker queues = new QueueTracker(delays, new TargetQueues(0));
         WaitingKanbanIndex waiting = new WaitingKanbanIndex(queues, path -> {});
-        int queue = queues.number("before.a.001");
+        int queue = queues.numberOf("before.a.001");
         for (int i = 0; i < 1_000_000; i++) {
             if (!waiting.add("k" + i, PathHash.of("Data/" + i), queue, 0, 0)) {
-                waiting.markMissed(0);
+                waiting.markUnseen(0);
             }
         }
         assertThat(waiting.size()).isEqualTo(WaitingKanbanIndex.MAX_ENTRIES + 1);

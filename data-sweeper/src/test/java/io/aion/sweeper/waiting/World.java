@@ -25,7 +25,7 @@ import java.util.Set;
  */
 public final class World {
 
-    private static final Delays DELAYS = new Delays(15_000, 30_000);
+    private static final SafetyMargins DELAYS = new SafetyMargins(15_000, 30_000);
     private static final long COUNTED_EVERY = 5_000;
     private static final long LOG_LATE = 6_000;
 
@@ -50,10 +50,10 @@ public final class World {
     private long countedAt;
     private boolean detector = true;
 
-    private Queues known;
+    private QueueTracker known;
     private TargetQueues ways;
     private WaitingKanbanIndex waiting;
-    /** When the index has told of each path that no kanban needs it any more; {@link WaitingKanbanIndex#ANY} for all. */
+    /** When the index has told of each path that no kanban needs it any more; {@link WaitingKanbanIndex#ANY_PATH} for all. */
     private final Map<Long, Long> released = new HashMap<>();
 
     private byte[] saved = new byte[0];
@@ -121,7 +121,7 @@ public final class World {
     private void begin() {
         ways = new TargetQueues(60_000);
         ways.update(detector ? WITH_DETECTOR : WITHOUT_DETECTOR, now);
-        known = new Queues(DELAYS, ways);
+        known = new QueueTracker(DELAYS, ways);
         waiting = new WaitingKanbanIndex(known, path -> released.put(path, now), 60);
     }
 
@@ -173,14 +173,14 @@ public final class World {
             case Sent(long at, List<Message> messages) -> {
                 boolean named = random.nextInt(5) > 0;
                 for (Message message : messages) {
-                    int unknown = messages.size() == 1 ? Queues.ONE : Queues.ANYWHERE;
-                    int queue = named ? known.number(message.queue) : unknown;
+                    int unknown = messages.size() == 1 ? QueueTracker.ONE_UNKNOWN_QUEUE : QueueTracker.ANY_QUEUES;
+                    int queue = named ? known.numberOf(message.queue) : unknown;
                     if (!waiting.add(message.id, PathHash.of(message.file), queue, now, 0)) {
-                        waiting.markMissed(now);
+                        waiting.markUnseen(now);
                     }
                 }
             }
-            case Handled(long at, String id, String queue) -> waiting.markHandled(id, known.number(queue), now);
+            case Handled(long at, String id, String queue) -> waiting.markHandled(id, known.numberOf(queue), now);
             default -> throw new IllegalStateException();
         }
     }
@@ -192,7 +192,7 @@ public final class World {
         Map<String, QueueCount> other = random.nextBoolean() ? countedBefore : counted;
         earlier.forEach((name, count) -> counts.put(
                 name,
-                new QueueCount(count.held(), other.getOrDefault(name, count).left(), count.ordered())));
+                new QueueCount(count.depth(), other.getOrDefault(name, count).departedCount(), count.isFifo())));
         if (!counts.isEmpty()) {
             known.update(now, counts, name -> true, this::seemsEmpty);
             waiting.prune(now);
@@ -314,7 +314,7 @@ public final class World {
     private void kill() throws IOException {
         begin();
         if (saved.length == 0) {
-            waiting.markMissed(now);
+            waiting.markUnseen(now);
             return;
         }
         waiting.read(new DataInputStream(new ByteArrayInputStream(saved)), now);
@@ -337,7 +337,7 @@ public final class World {
     /** Until when a kanban may have needed a file, as far as the index has told. */
     long released(String file) {
         return Math.max(
-                released.getOrDefault(PathHash.of(file), 0L), released.getOrDefault(WaitingKanbanIndex.ANY, 0L));
+                released.getOrDefault(PathHash.of(file), 0L), released.getOrDefault(WaitingKanbanIndex.ANY_PATH, 0L));
     }
 
     long now() {

@@ -3,9 +3,9 @@ package io.aion.sweeper.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.log.LogPosition;
-import io.aion.sweeper.waiting.Delays;
+import io.aion.sweeper.waiting.SafetyMargins;
 import io.aion.sweeper.waiting.LastUses;
-import io.aion.sweeper.waiting.Queues;
+import io.aion.sweeper.waiting.QueueTracker;
 import io.aion.sweeper.waiting.TargetQueues;
 import io.aion.sweeper.waiting.WaitingKanbanIndex;
 import java.io.ByteArrayOutputStream;
@@ -24,15 +24,15 @@ class KanbanCheckpointTest {
             new KanbanCheckpoint.ReadProgress(new LogPosition(7, "k"), 5);
 
     private static WaitingKanbanIndex waiting() {
-        return new WaitingKanbanIndex(new Queues(new Delays(10, 10), new TargetQueues(0)), path -> {});
+        return new WaitingKanbanIndex(new QueueTracker(new SafetyMargins(10, 10), new TargetQueues(0)), path -> {});
     }
 
     @Test
     void keepsWhenFilesWereLastUsed(@TempDir Path folder) throws IOException {
         KanbanCheckpoint notebook = new KanbanCheckpoint(folder.resolve("waiting"));
         LastUses uses = new LastUses();
-        uses.released(1, DATE);
-        notebook.write(PAGE, waiting(), uses);
+        uses.recordUse(1, DATE);
+        notebook.writeTempFile(PAGE, waiting(), uses);
         notebook.commit();
         LastUses read = new LastUses();
         assertThat(notebook.read(waiting(), read, 0, DATE)).isEqualTo(PAGE);
@@ -48,7 +48,7 @@ class KanbanCheckpointTest {
         data.writeInt(1);
         data.writeLong(PAGE.position().offset());
         data.writeUTF(PAGE.position().id());
-        data.writeLong(PAGE.unseen());
+        data.writeLong(PAGE.unseenBefore());
         waiting().write(data);
         CRC32 sum = new CRC32();
         sum.update(bytes.toByteArray());

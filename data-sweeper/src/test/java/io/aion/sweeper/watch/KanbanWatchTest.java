@@ -19,9 +19,9 @@ class KanbanWatchTest extends WatchScene {
 
     @Test
     void aFileIsNeededUntilItsKanbanHasSurelyGone() throws Exception {
-        assertThat(watch.unknownReason(0)).isNotEmpty();
+        assertThat(watch.uncertaintyReason(0)).isNotEmpty();
         await().atMost(SOON)
-                .until(() -> watch.unknownReason(CLOCK.millis()).isEmpty()
+                .until(() -> watch.uncertaintyReason(CLOCK.millis()).isEmpty()
                         && !watch.note().contains("can't see"));
         logInBatch("slow", "Data/camera_1/batched");
         send("slow", "Data/camera_1/slow");
@@ -83,6 +83,6 @@ class KanbanWatchTest extends WatchScene {
         watch.close();
         watch = start(new BrokerAddress("amqp://guest:guest@127.0.0.1:" + FreePorts.next() + "/none"));
         await().atMost(SOON).until(() -> watch.note().contains("does not answer"));
-        assertThat(watch.unknownReason(CLOCK.millis())).isEqualTo("AION can't see now which kanban wait");
+        assertThat(watch.uncertaintyReason(CLOCK.millis())).isEqualTo("AION can't see now which kanban wait");
     }
 }

@@ -22,7 +22,7 @@ import io.aion.messaging.handling.KanbanReceiver;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.sweeper.waiting.Delays;
+import io.aion.sweeper.waiting.SafetyMargins;
 import io.aion.sweeper.waiting.PathHash;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
@@ -52,7 +52,7 @@ abstract class WatchScene {
     static final Duration SOON = Duration.ofSeconds(60);
     /** RabbitMQ counts every 5 s here too. */
     private static final WatchSettings SETTINGS = new WatchSettings(
-            Duration.ofMillis(500), new Delays(7_000, 1_000), Duration.ofSeconds(60), Duration.ofMinutes(5));
+            Duration.ofMillis(500), new SafetyMargins(7_000, 1_000), Duration.ofSeconds(60), Duration.ofMinutes(5));
 
     private static final List<String> RECEIVERS = List.of("detector", "silent", "busy", "slow", "failing");
 

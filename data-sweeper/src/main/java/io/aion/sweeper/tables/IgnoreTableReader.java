@@ -1,7 +1,7 @@
 package io.aion.sweeper.tables;
 
 import io.aion.spring.SecretFiles;
-import io.aion.sweeper.rules.Database;
+import io.aion.sweeper.rules.DatabaseSettings;
 import io.aion.sweeper.watch.DataPaths;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.mariadb.jdbc.Driver;
  * AION), the table {@code data_sweeper_ignore_tables} lists the columns that contain the paths. The driver is loaded on
  * first use.
  */
-public final class Tables {
+public final class IgnoreTableReader {
 
     /** Limits the hashes of the paths to 16 MB. */
     private static final int MAX_PATHS = 2_000_000;
@@ -29,88 +29,88 @@ public final class Tables {
     private static final int FETCH_SIZE = 1_000;
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private static final String COLUMNS = "SELECT table_name, table_column FROM data_sweeper_ignore_tables";
+    private static final String COLUMNS_QUERY = "SELECT table_name, table_column FROM data_sweeper_ignore_tables";
     /**
      * The text that identifies the driver's error for a missing or unreadable public key of the server. That error has
      * no code.
      */
-    private static final String KEY_ERROR = "RSA public key";
+    private static final String PUBLIC_KEY_ERROR = "RSA public key";
 
-    private static final String KEY_HINT =
+    private static final String PUBLIC_KEY_HINT =
             "it asks for the password itself, which AION sends only encrypted with a key that you name."
                     + " Copy public_key.pem from MySQL's data directory to AION_HOME/secrets/mysql-key, and add publicKey: '${secret:mysql-key}'"
                     + " to 'database'";
 
-    private final Path secrets;
-    private final DataPaths data;
+    private final Path secretsDir;
+    private final DataPaths dataPaths;
     private final int maxPaths;
 
     /**
      * Creates a reader.
      *
-     * @param secrets the folder that has one file per secret
-     * @param data resolves paths in {@code Data}
+     * @param secretsDir the folder that has one file per secret
+     * @param dataPaths resolves paths in {@code Data}
      */
-    public Tables(Path secrets, DataPaths data) {
-        this(secrets, data, MAX_PATHS);
+    public IgnoreTableReader(Path secretsDir, DataPaths dataPaths) {
+        this(secretsDir, dataPaths, MAX_PATHS);
     }
 
-    Tables(Path secrets, DataPaths data, int maxPaths) {
-        this.secrets = secrets;
-        this.data = data;
+    IgnoreTableReader(Path secretsDir, DataPaths dataPaths, int maxPaths) {
+        this.secretsDir = secretsDir;
+        this.dataPaths = dataPaths;
         this.maxPaths = maxPaths;
     }
 
     private record Column(String table, String name) {
         /** Builds the query. The identifiers come from table rows, so they are quoted to prevent SQL injection. */
         String query() {
-            return "SELECT " + quoted(name) + " FROM " + quoted(table);
+            return "SELECT " + quote(name) + " FROM " + quote(table);
         }
 
-        private static String quoted(String identifier) {
+        private static String quote(String identifier) {
             return "`" + identifier.replace("`", "``") + "`";
         }
     }
 
     /** Reads the protected paths. A failure is reported in the result instead of being thrown. */
-    public DatabasePaths read(Database database) {
+    public DatabasePaths read(DatabaseSettings database) {
         try {
             return queryPaths(database);
         } catch (SQLException | IOException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             // This text completes the sentence "AION can't see which files ...".
-            return DatabasePaths.unknown(
-                    "the database " + database.address() + " names: " + explained(reason, database));
+            return DatabasePaths.unreadable(
+                    "the database " + database.address() + " names: " + explainError(reason, database));
         }
     }
 
     /** Replaces the driver's error about the public key with advice. Returns other reasons unchanged. */
-    private String explained(String reason, Database database) {
-        if (!reason.contains(KEY_ERROR)) {
+    private String explainError(String reason, DatabaseSettings database) {
+        if (!reason.contains(PUBLIC_KEY_ERROR)) {
             return reason;
         }
-        return database.publicKey().isEmpty()
-                ? KEY_HINT
-                : secrets.resolve(database.publicKey())
+        return database.publicKeySecret().isEmpty()
+                ? PUBLIC_KEY_HINT
+                : secretsDir.resolve(database.publicKeySecret())
                         + " can't be read or is not a public key; copy public_key.pem there from MySQL's data folder";
     }
 
-    private DatabasePaths queryPaths(Database database) throws SQLException, IOException {
+    private DatabasePaths queryPaths(DatabaseSettings database) throws SQLException, IOException {
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
-        data.refresh();
-        DatabasePaths.Collector found = new DatabasePaths.Collector(maxPaths, data.home(), data.references());
+        dataPaths.refresh();
+        DatabasePaths.Builder builder = new DatabasePaths.Builder(maxPaths, dataPaths.home(), dataPaths.references());
         try (Connection connection = connect(database)) {
-            for (Column column : columns(connection)) {
-                read(connection, column, found, deadline);
+            for (Column column : readColumns(connection)) {
+                read(connection, column, builder, deadline);
             }
-            return found.build();
+            return builder.build();
         }
     }
 
-    private static List<Column> columns(Connection connection) throws SQLException {
+    private static List<Column> readColumns(Connection connection) throws SQLException {
         List<Column> columns = new ArrayList<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(COLUMNS)) {
+                ResultSet rows = statement.executeQuery(COLUMNS_QUERY)) {
             while (rows.next()) {
                 if (columns.size() == MAX_COLUMNS) {
                     throw new SQLException("data_sweeper_ignore_tables names more than " + MAX_COLUMNS + " columns");
@@ -121,7 +121,7 @@ public final class Tables {
         return columns;
     }
 
-    private void read(Connection connection, Column column, DatabasePaths.Collector found, long deadline)
+    private void read(Connection connection, Column column, DatabasePaths.Builder builder, long deadline)
             throws SQLException, IOException {
         try (Statement statement = connection.createStatement()) {
             // Without a fetch size, the driver loads all rows into memory.
@@ -129,7 +129,7 @@ public final class Tables {
             try (ResultSet rows = statement.executeQuery(column.query())) {
                 while (rows.next()) {
                     String value = rows.getString(1);
-                    if (value != null && !found.add(value)) {
+                    if (value != null && !builder.add(value)) {
                         throw new IOException("its tables name more than " + maxPaths + " files");
                     }
                     if (System.nanoTime() - deadline > 0) {
@@ -141,10 +141,10 @@ public final class Tables {
         }
     }
 
-    private Connection connect(Database database) throws SQLException, IOException {
+    private Connection connect(DatabaseSettings database) throws SQLException, IOException {
         Properties properties = new Properties();
         properties.setProperty("user", database.user());
-        properties.setProperty("password", new SecretFiles(secrets).read(database.secret()));
+        properties.setProperty("password", new SecretFiles(secretsDir).read(database.passwordSecret()));
         properties.setProperty("connectTimeout", "5000");
         properties.setProperty("socketTimeout", "20000");
         // A rogue server must not be able to request local files or the cleartext password.
@@ -153,11 +153,11 @@ public final class Tables {
         // caching_sha2_password sends the password encrypted with the server's public key. Use only a configured key,
         // because an impostor could offer its own.
         properties.setProperty("allowPublicKeyRetrieval", "false");
-        if (!database.publicKey().isEmpty()) {
+        if (!database.publicKeySecret().isEmpty()) {
             // Let the driver read the key file. MySQL ends it with a NUL byte, which SecretFiles rejects.
             properties.setProperty(
                     "serverRsaPublicKeyFile",
-                    secrets.resolve(database.publicKey()).toString());
+                    secretsDir.resolve(database.publicKeySecret()).toString());
         }
         String host = database.host().contains(":") ? "[" + database.host() + "]" : database.host();
         Connection connection = new Driver()

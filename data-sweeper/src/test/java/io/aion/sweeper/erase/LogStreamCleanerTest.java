@@ -22,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 @OnRabbitMq
-class LogCopiesTest {
+class LogStreamCleanerTest {
 
     private static final int SEGMENT = 200_000;
 
@@ -33,28 +33,28 @@ class LogCopiesTest {
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
-            LogCopies copies = new LogCopies(new BrokerAddress(host.amqp()), clock, SEGMENT);
+            LogStreamCleaner copies = new LogStreamCleaner(new BrokerAddress(host.amqp()), clock, SEGMENT);
             channel.queueDeclare(
                     Names.LOG_STREAM,
                     true,
                     false,
                     false,
                     Map.of("x-queue-type", "stream", "x-max-age", "5s", "x-stream-max-segment-size-bytes", SEGMENT));
-            assertThat(copies.oldest()).isEmpty();
+            assertThat(copies.oldestSendTime()).isEmpty();
             Trail trail = Trail.first("k1", "camera", 1, Micros.now(clock));
             channel.basicPublish(
                     "",
                     Names.LOG_STREAM,
                     TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                     "{\"metadata\":{\"person\":\"4711\"}}".getBytes(StandardCharsets.UTF_8));
-            await().atMost(Duration.ofSeconds(30)).until(() -> copies.oldest().isPresent());
+            await().atMost(Duration.ofSeconds(30)).until(() -> copies.oldestSendTime().isPresent());
             Instant asked = clock.instant();
-            assertThat(copies.oldest().orElseThrow()).isBefore(asked);
+            assertThat(copies.oldestSendTime().orElseThrow()).isBefore(asked);
             await().atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() -> {
                         copies.pad();
-                        assertThat(copies.oldest().orElseThrow()).isAfterOrEqualTo(asked);
+                        assertThat(copies.oldestSendTime().orElseThrow()).isAfterOrEqualTo(asked);
                     });
         }
     }

@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Map;
 
 /** Counts the reasons why data could not be erased yet. No reason names a file or a person. Not thread-safe. */
-public final class RemainingReasons {
+public final class RetryReasons {
 
     /** Limits the distinct reasons to a readable number. */
     private static final int MAX_REASONS = 20;
 
-    private static final String OTHER = "further reasons";
+    private static final String OVERFLOW_REASON = "further reasons";
 
-    private final Map<String, Long> reasons = new LinkedHashMap<>();
-    private long count;
+    private final Map<String, Long> countsByReason = new LinkedHashMap<>();
+    private long totalCount;
 
     /** Counts one occurrence of a reason. Ignores an empty reason. */
     public void add(String reason) {
         if (!reason.isEmpty()) {
-            count++;
-            reasons.merge(reasons.containsKey(reason) || reasons.size() < MAX_REASONS ? reason : OTHER, 1L, Long::sum);
+            totalCount++;
+            countsByReason.merge(countsByReason.containsKey(reason) || countsByReason.size() < MAX_REASONS ? reason : OVERFLOW_REASON, 1L, Long::sum);
         }
     }
 
@@ -45,12 +45,12 @@ public final class RemainingReasons {
 
     /** Returns the number of occurrences of all reasons. */
     public long count() {
-        return count;
+        return totalCount;
     }
 
     /** Returns the reasons. A reason that occurred more than once includes its count. */
-    public List<String> reasons() {
-        return reasons.entrySet().stream()
+    public List<String> messages() {
+        return countsByReason.entrySet().stream()
                 .map(entry ->
                         entry.getValue() == 1 ? entry.getKey() : entry.getKey() + " (" + entry.getValue() + " times)")
                 .toList();

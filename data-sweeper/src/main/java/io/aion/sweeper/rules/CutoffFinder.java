@@ -6,25 +6,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds a cutoff time, so that the files before it add up to a {@link Goal}. Memory use is constant, but the search may
  * take several passes over the files. In each pass, the caller passes every file to {@link #add} and then calls
- * {@link #narrow}. It repeats this until {@link #isDone} is true.
+ * {@link #endPass}. It repeats this until {@link #isDone} is true.
  *
  * <p>A pass counts the files in a histogram by time. The next pass subdivides the bin that contains the cutoff, down to
  * one millisecond if necessary.
  */
-final class Ranking {
+final class CutoffFinder {
 
     /** The number of bits in a time. Epoch milliseconds fit until the year 2109. */
     static final int TIME_BITS = 42;
 
-    private static final int BITS = 14;
-    private static final int BINS = 1 << BITS;
+    private static final int BIN_BITS = 14;
+    private static final int BIN_COUNT = 1 << BIN_BITS;
 
-    private final int[] files = new int[BINS];
-    private final long[] bytes = new long[BINS];
-    /** The histogram starts at {@link #from}, and each bin is 2<sup>{@link #shift}</sup> milliseconds wide. */
-    private int shift = TIME_BITS - BITS;
+    private final int[] filesPerBin = new int[BIN_COUNT];
+    private final long[] bytesPerBin = new long[BIN_COUNT];
+    /** The histogram starts at {@link #rangeStart}, and each bin is 2<sup>{@link #binWidthBits}</sup> milliseconds wide. */
+    private int binWidthBits = TIME_BITS - BIN_BITS;
 
-    private long from;
+    private long rangeStart;
     /** The totals of the files before the histogram's range. */
     private long earlierFiles;
     private long earlierBytes;
@@ -33,22 +33,22 @@ final class Ranking {
     /**
      * The amount to select: the fewest oldest files that reach both minimums, within the maximum.
      *
-     * @param files the minimum number of files
-     * @param bytes the minimum total size
-     * @param most the maximum number of files
+     * @param minFiles the minimum number of files
+     * @param minBytes the minimum total size
+     * @param maxFiles the maximum number of files
      */
-    record Goal(long files, long bytes, long most) {}
+    record Goal(long minFiles, long minBytes, long maxFiles) {}
 
     void add(long time, long size) {
-        if (time < from) {
+        if (time < rangeStart) {
             earlierFiles++;
             earlierBytes += size;
             return;
         }
-        long bin = (time - from) >>> shift;
-        if (bin < BINS) {
-            files[(int) bin]++;
-            bytes[(int) bin] += size;
+        long bin = (time - rangeStart) >>> binWidthBits;
+        if (bin < BIN_COUNT) {
+            filesPerBin[(int) bin]++;
+            bytesPerBin[(int) bin] += size;
         }
     }
 
@@ -66,12 +66,12 @@ final class Ranking {
     }
 
     /** Ends a pass, and either finds the cutoff or narrows the range for the next pass. */
-    void narrow(Goal goal) {
+    void endPass(Goal goal) {
         cutoff = findCutoff(goal);
         earlierFiles = 0;
         earlierBytes = 0;
-        Arrays.fill(files, 0);
-        Arrays.fill(bytes, 0);
+        Arrays.fill(filesPerBin, 0);
+        Arrays.fill(bytesPerBin, 0);
     }
 
     /**
@@ -81,29 +81,29 @@ final class Ranking {
     private @Nullable AgeCutoff findCutoff(Goal goal) {
         long count = earlierFiles;
         long size = earlierBytes;
-        for (int bin = 0; bin < BINS; bin++) {
-            long start = from + ((long) bin << shift);
-            if (count >= goal.most() || (count >= goal.files() && size >= goal.bytes())) {
-                return AgeCutoff.at(start);
+        for (int bin = 0; bin < BIN_COUNT; bin++) {
+            long binStart = rangeStart + ((long) bin << binWidthBits);
+            if (count >= goal.maxFiles() || (count >= goal.minFiles() && size >= goal.minBytes())) {
+                return AgeCutoff.at(binStart);
             }
-            if (files[bin] == 0) {
+            if (filesPerBin[bin] == 0) {
                 continue;
             }
-            long after = count + files[bin];
-            boolean meetsGoal = after >= goal.files() && size + bytes[bin] >= goal.bytes();
+            long countWithBin = count + filesPerBin[bin];
+            boolean meetsGoal = countWithBin >= goal.minFiles() && size + bytesPerBin[bin] >= goal.minBytes();
             // The cutoff lies within this bin if the whole bin exceeds the maximum, or may hold more files than the
             // goal needs.
-            if (after > goal.most() || (meetsGoal && files[bin] > 1 && after != goal.files())) {
-                if (shift == 0) {
-                    return new AgeCutoff(start, goal.files() - count, goal.bytes() - size, goal.most() - count);
+            if (countWithBin > goal.maxFiles() || (meetsGoal && filesPerBin[bin] > 1 && countWithBin != goal.minFiles())) {
+                if (binWidthBits == 0) {
+                    return new AgeCutoff(binStart, goal.minFiles() - count, goal.minBytes() - size, goal.maxFiles() - count);
                 }
-                from = start;
-                shift = Math.max(0, shift - BITS);
+                rangeStart = binStart;
+                binWidthBits = Math.max(0, binWidthBits - BIN_BITS);
                 return null;
             }
-            count = after;
-            size += bytes[bin];
+            count = countWithBin;
+            size += bytesPerBin[bin];
         }
-        return AgeCutoff.at(from + ((long) BINS << shift));
+        return AgeCutoff.at(rangeStart + ((long) BIN_COUNT << binWidthBits));
     }
 }

@@ -7,10 +7,10 @@ package io.aion.sweeper.rules;
  * @param port the server's port
  * @param name name of the database
  * @param user the user to connect as
- * @param secret name of the secret with the user's password
- * @param publicKey name of the secret with the server's public RSA key; empty for none
+ * @param passwordSecret name of the secret with the user's password
+ * @param publicKeySecret name of the secret with the server's public RSA key; empty for none
  */
-public record Database(String host, int port, String name, String user, String secret, String publicKey) {
+public record DatabaseSettings(String host, int port, String name, String user, String passwordSecret, String publicKeySecret) {
 
     /** Returns host, port and database name, for messages. */
     public String address() {

@@ -17,106 +17,106 @@ import java.util.function.Predicate;
  * <p>Also assigns each queue a number for {@link WaitingKanbanIndex}. Times are monotonic milliseconds, and
  * {@link Long#MIN_VALUE} means never.
  *
- * <p>RabbitMQ's statistics may be up to {@link Delays#stale} old, so times that are derived from them get this margin.
+ * <p>RabbitMQ's statistics may be up to {@link SafetyMargins#statisticsLagMillis} old, so times that are derived from them get this margin.
  */
-public final class Queues {
+public final class QueueTracker {
 
     /** The queue number for a kanban that may be in any queue, or in several. */
-    public static final int ANYWHERE = 0;
+    public static final int ANY_QUEUES = 0;
     /** The queue number for a kanban that is in exactly one unknown queue. */
-    public static final int ONE = 1;
+    public static final int ONE_UNKNOWN_QUEUE = 1;
 
     /** More queues than a device has, and few enough for a {@code short}. */
     private static final int MAX_QUEUES = 16_000;
 
-    private static final List<String> PARKING = List.of(Names.DEAD, Names.UNROUTED);
+    private static final List<String> PARKING_QUEUES = List.of(Names.DEAD, Names.UNROUTED);
 
-    private final Delays delays;
+    private final SafetyMargins margins;
     private final TargetQueues targets;
-    /** The queue names by number. The first two entries stand for {@link #ANYWHERE} and {@link #ONE}. */
+    /** The queue names by number. The first two entries stand for {@link #ANY_QUEUES} and {@link #ONE_UNKNOWN_QUEUE}. */
     private final List<String> names = new ArrayList<>(List.of("", ""));
 
-    private final Map<String, Integer> numbers = new HashMap<>(Map.of("", ANYWHERE));
+    private final Map<String, Integer> numbers = new HashMap<>(Map.of("", ANY_QUEUES));
     private final Map<String, QueueWatermark> watermarks = new HashMap<>();
     /**
      * The existing input and device queues. The empty name stands for a dummy queue, so that there is always a
      * watermark.
      */
-    private Set<String> present = Set.of("");
+    private Set<String> existingQueues = Set.of("");
 
-    private Parked parked = new Parked(-1, 0);
+    private ParkedCounts parkedCounts = new ParkedCounts(-1, 0);
     private long parkedAt = Long.MIN_VALUE;
     private long noneParkedAt = Long.MIN_VALUE;
     private long movedAt = Long.MIN_VALUE;
 
     /** How many kanban are parked (-1 before the first sample), and how many have left the parking queues. */
-    private record Parked(long held, long left) {}
+    private record ParkedCounts(long depth, long departedCount) {}
 
     /** Creates an empty tracker. */
-    public Queues(Delays delays, TargetQueues targets) {
-        this.delays = delays;
+    public QueueTracker(SafetyMargins margins, TargetQueues targets) {
+        this.margins = margins;
         this.targets = targets;
     }
 
-    /** Returns whether the number is {@link #ANYWHERE} or {@link #ONE}. */
+    /** Returns whether the number is {@link #ANY_QUEUES} or {@link #ONE_UNKNOWN_QUEUE}. */
     public static boolean isUnknown(int queue) {
-        return queue <= ONE;
+        return queue <= ONE_UNKNOWN_QUEUE;
     }
 
     /** Returns the number of a queue, and assigns it on first use. */
-    public int number(String queue) {
-        Integer known = numbers.get(queue);
-        if (known != null) {
-            return known;
+    public int numberOf(String queue) {
+        Integer number = numbers.get(queue);
+        if (number != null) {
+            return number;
         }
         if (names.size() == MAX_QUEUES) {
-            return ANYWHERE;
+            return ANY_QUEUES;
         }
         numbers.put(queue, names.size());
         names.add(queue);
         return names.size() - 1;
     }
 
-    /** Returns the name of a queue; empty for {@link #ANYWHERE} and {@link #ONE}. */
-    public String name(int number) {
+    /** Returns the name of a queue; empty for {@link #ANY_QUEUES} and {@link #ONE_UNKNOWN_QUEUE}. */
+    public String nameOf(int number) {
         return names.get(number);
     }
 
     /**
      * Processes a sample of the statistics of all queues.
      *
-     * @param wanted selects the queues whose watermark is needed
-     * @param empty confirms that a queue with a count of 0 is really empty
+     * @param isTracked selects the queues whose watermark is needed
+     * @param isConfirmedEmpty confirms that a queue with a count of 0 is really empty
      */
-    public void update(long now, Map<String, QueueCount> counts, Predicate<String> wanted, Predicate<String> empty) {
-        countParked(now, counts, empty);
+    public void update(long now, Map<String, QueueCount> counts, Predicate<String> isTracked, Predicate<String> isConfirmedEmpty) {
+        countParked(now, counts, isConfirmedEmpty);
         // The service broker moves kanban out of queues that services.yml no longer defines.
         if (counts.entrySet().stream()
-                .anyMatch(each -> each.getValue().held() > 0 && !targets.defines(baseName(each.getKey())))) {
+                .anyMatch(entry -> entry.getValue().depth() > 0 && !targets.isDefined(baseName(entry.getKey())))) {
             movedAt = now;
         }
-        boolean inTransit = counts.entrySet().stream()
-                .anyMatch(each -> each.getKey().startsWith(Names.TO_PREFIX)
-                        && each.getValue().held() > 0);
-        if (inTransit) {
+        boolean hasKanbanInTransit = counts.entrySet().stream()
+                .anyMatch(entry -> entry.getKey().startsWith(Names.TO_PREFIX)
+                        && entry.getValue().depth() > 0);
+        if (hasKanbanInTransit) {
             // A bridge queue (to.*) holds kanban that are already in the log, but not yet in their target queue. The
             // watermarks must not pass them.
             return;
         }
-        Set<String> all = new HashSet<>(Set.of(""));
+        Set<String> queueNames = new HashSet<>(Set.of(""));
         counts.keySet().stream()
                 .filter(name -> name.startsWith(Names.BEFORE_PREFIX) || name.startsWith(Names.DEVICE_PREFIX))
-                .forEach(name -> all.add(baseName(name)));
-        present = Set.copyOf(all);
-        all.addAll(names);
-        for (String name : all) {
-            if (wanted.test(name)) {
-                QueueCount count = counts.getOrDefault(name, QueueCount.NOTHING);
-                QueueCount second = counts.get(name + Names.SECOND_SUFFIX);
-                QueueCount both = second == null ? count : count.plus(second);
+                .forEach(name -> queueNames.add(baseName(name)));
+        existingQueues = Set.copyOf(queueNames);
+        queueNames.addAll(names);
+        for (String name : queueNames) {
+            if (isTracked.test(name)) {
+                QueueCount count = counts.getOrDefault(name, QueueCount.EMPTY);
+                QueueCount secondQueueCount = counts.get(name + Names.SECOND_SUFFIX);
+                QueueCount total = secondQueueCount == null ? count : count.plus(secondQueueCount);
                 watermarks
-                        .computeIfAbsent(name, _ -> new QueueWatermark(delays))
-                        .update(now, both, both.held() == 0 && (!counts.containsKey(name) || empty.test(name)));
+                        .computeIfAbsent(name, _ -> new QueueWatermark(margins))
+                        .update(now, total, total.depth() == 0 && (!counts.containsKey(name) || isConfirmedEmpty.test(name)));
             }
         }
     }
@@ -126,7 +126,7 @@ public final class Queues {
      * are being unpacked. In both cases, its kanban move between several queues. RabbitMQ counts these queues at
      * different moments, so a kanban could be missing from all counts.
      */
-    public static void countSpills(Map<String, QueueCount> counts) {
+    public static void adjustForSpills(Map<String, QueueCount> counts) {
         for (String name : List.copyOf(counts.keySet())) {
             if (name.endsWith(Names.UNPACKED_SUFFIX)) {
                 counts.put(name.substring(0, name.lastIndexOf('.')), new QueueCount(1, 0, false));
@@ -149,8 +149,8 @@ public final class Queues {
     }
 
     /** Returns whether the queue holds parked kanban. */
-    public static boolean isParking(String queue) {
-        return PARKING.contains(queue);
+    public static boolean isParkingQueue(String queue) {
+        return PARKING_QUEUES.contains(queue);
     }
 
     /**
@@ -158,52 +158,52 @@ public final class Queues {
      * also covers kanban whose log entries are read with a delay.
      */
     public void markMaybeParked(long now) {
-        parkedAt = now + delays.stale();
+        parkedAt = now + margins.statisticsLagMillis();
     }
 
-    private void countParked(long now, Map<String, QueueCount> counts, Predicate<String> empty) {
-        long held = 0;
-        long left = 0;
-        boolean none = true;
-        for (String name : PARKING) {
-            QueueCount count = counts.getOrDefault(name, QueueCount.NOTHING);
-            held += count.held();
-            left += count.left();
-            none = none && count.held() == 0 && (!counts.containsKey(name) || empty.test(name));
+    private void countParked(long now, Map<String, QueueCount> counts, Predicate<String> isConfirmedEmpty) {
+        long depth = 0;
+        long departed = 0;
+        boolean areAllEmpty = true;
+        for (String name : PARKING_QUEUES) {
+            QueueCount count = counts.getOrDefault(name, QueueCount.EMPTY);
+            depth += count.depth();
+            departed += count.departedCount();
+            areAllEmpty = areAllEmpty && count.depth() == 0 && (!counts.containsKey(name) || isConfirmedEmpty.test(name));
         }
-        if (!none && held == 0) {
-            held = 1; // A kanban arrived after RabbitMQ's last count.
+        if (!areAllEmpty && depth == 0) {
+            depth = 1; // A kanban arrived after RabbitMQ's last count.
         }
-        boolean first = parked.held() < 0;
+        boolean isFirstSample = parkedCounts.depth() < 0;
         // The depth plus the departures is the total of all arrivals, so a rise means a newly parked kanban. If the
         // departures fall, the counter was reset, and the arrivals are unknown.
-        if (first ? held > 0 : held + left > parked.held() + parked.left() || left < parked.left()) {
+        if (isFirstSample ? depth > 0 : depth + departed > parkedCounts.depth() + parkedCounts.departedCount() || departed < parkedCounts.departedCount()) {
             markMaybeParked(now);
         }
-        if (none) {
-            noneParkedAt = now - delays.stale();
+        if (areAllEmpty) {
+            noneParkedAt = now - margins.statisticsLagMillis();
         }
-        parked = new Parked(held, left);
+        parkedCounts = new ParkedCounts(depth, departed);
     }
 
     /** Returns the queue's watermark. For an unknown queue, returns the earliest watermark of all queues. */
     long watermark(int queue) {
         return isUnknown(queue)
-                ? present.stream().mapToLong(this::watermark).min().orElse(Long.MIN_VALUE)
+                ? existingQueues.stream().mapToLong(this::watermark).min().orElse(Long.MIN_VALUE)
                 : watermark(names.get(queue));
     }
 
     private long watermark(String queue) {
-        QueueWatermark mark = watermarks.get(queue);
-        return mark == null ? Long.MIN_VALUE : mark.watermark();
+        QueueWatermark queueWatermark = watermarks.get(queue);
+        return queueWatermark == null ? Long.MIN_VALUE : queueWatermark.watermark();
     }
 
     /**
      * Returns whether a kanban that has left this queue went to its consumer. This is false for a queue that
      * services.yml no longer defines, because the service broker moves its kanban to other queues.
      */
-    boolean left(int queue) {
-        return targets.defines(names.get(queue));
+    boolean deliversToConsumer(int queue) {
+        return targets.isDefined(names.get(queue));
     }
 
     /**
@@ -221,7 +221,7 @@ public final class Queues {
 
     /** Returns whether any kanban is parked. Assumes so before the first sample. */
     boolean hasParked() {
-        return parked.held() != 0;
+        return parkedCounts.depth() != 0;
     }
 
     /** Returns the last time at which no kanban was parked. */

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aion.spring.AtomicFile;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.RulesSource;
-import io.aion.sweeper.rules.Database;
+import io.aion.sweeper.rules.DatabaseSettings;
 import io.aion.sweeper.sweep.SweepPlan;
 import io.aion.sweeper.sweep.SweepSettings;
 import io.aion.sweeper.sweep.Sweeper;
@@ -36,7 +36,7 @@ import org.mariadb.jdbc.Driver;
 @SuppressWarnings("NullAway.Init") // set before each test
 @OnServers
 @Tag("more")
-class TablesTest {
+class IgnoreTableReaderTest {
 
     private static final SweepSettings CALM =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
@@ -71,12 +71,12 @@ class TablesTest {
         }
     }
 
-    private Database database() {
-        return new Database(server.getHost(), server.getPort(), "test", "test", "factory", "");
+    private DatabaseSettings database() {
+        return new DatabaseSettings(server.getHost(), server.getPort(), "test", "test", "factory", "");
     }
 
     private DatabasePaths read(int most) {
-        return new Tables(home.resolve("secrets"), new DataPaths(home), most).read(database());
+        return new IgnoreTableReader(home.resolve("secrets"), new DataPaths(home), most).read(database());
     }
 
     @Test
@@ -129,7 +129,7 @@ class TablesTest {
         Files.createDirectory(home.resolve("config"));
         Path own = home.resolve("Data/.sweeper");
         RulesSource source = new RulesSource(
-                home.resolve("config/data-sweeper.yml"), new AtomicFile(own.resolve("rules.yml")), CALM.grace());
+                home.resolve("config/data-sweeper.yml"), new AtomicFile(own.resolve("rules.yml")), CALM.minAge());
         try (Sweeper sweeper = new Sweeper(
                 home,
                 own,

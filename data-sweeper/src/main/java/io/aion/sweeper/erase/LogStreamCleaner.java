@@ -13,7 +13,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.Progress;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
-import io.aion.sweeper.sweep.RemainingReasons;
+import io.aion.sweeper.sweep.RetryReasons;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
@@ -29,11 +29,11 @@ import java.util.concurrent.TimeoutException;
  * stream cannot delete single messages. RabbitMQ drops whole segments by age, and only when it starts a new segment.
  * That takes months on a quiet device, so this class pads the current segment.
  */
-public final class LogCopies {
+public final class LogStreamCleaner {
 
-    private static final int PADDING_BYTES = 100_000;
+    private static final int PADDING_MESSAGE_BYTES = 100_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final long CONFIRM_MILLIS = 60_000;
+    private static final long CONFIRM_TIMEOUT_MILLIS = 60_000;
 
     private static final LogReaderSettings READER_SETTINGS = new LogReaderSettings(
             Names.LOG_STREAM, 64, Duration.ofMillis(5), 64, 1 << 20, Duration.ZERO, TIMEOUT, TIMEOUT, TIMEOUT);
@@ -43,11 +43,11 @@ public final class LogCopies {
     private final int segmentBytes;
 
     /** Creates an instance for the log stream of the given RabbitMQ. */
-    public LogCopies(BrokerAddress address, Clock clock) {
+    public LogStreamCleaner(BrokerAddress address, Clock clock) {
         this(address, clock, LogReaderSettings.MAX_SEGMENT_BYTES);
     }
 
-    LogCopies(BrokerAddress address, Clock clock, int segmentBytes) {
+    LogStreamCleaner(BrokerAddress address, Clock clock, int segmentBytes) {
         this.address = address;
         this.clock = clock;
         this.segmentBytes = segmentBytes;
@@ -58,15 +58,15 @@ public final class LogCopies {
      *
      * @throws IOException if the stream cannot be read
      */
-    Optional<Instant> oldest() throws IOException, InterruptedException {
+    Optional<Instant> oldestSendTime() throws IOException, InterruptedException {
         try (LogReader reader = new LogReader(address, "data-sweeper oldest copy", READER_SETTINGS);
                 LogSubscription log = reader.open(new LogStart.Oldest())) {
-            List<LogEntry> first = log.next(TIMEOUT);
+            List<LogEntry> entries = log.next(TIMEOUT);
             // Third-party senders set no timestamp, so use the first message that has one. Without any timestamp,
             // assume 1970, which is earlier than every erasure request.
-            return first.isEmpty()
+            return entries.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Micros.toInstant(first.stream()
+                    : Optional.of(Micros.toInstant(entries.stream()
                             .mapToLong(LogEntry::sentMicros)
                             .filter(sent -> sent > 0)
                             .findFirst()
@@ -77,14 +77,14 @@ public final class LogCopies {
     }
 
     /** Adds a reason to retry the erasure if the stream still has messages from before the erasure was requested. */
-    void check(Instant requested, RemainingReasons reasons) throws InterruptedException {
+    void checkForOldMessages(Instant requestedAt, RetryReasons retryReasons) throws InterruptedException {
         try {
-            if (oldest().filter(oldest -> oldest.isBefore(requested)).isPresent()) {
-                reasons.add("RabbitMQ's log still has copies; it drops them by their age"
+            if (oldestSendTime().filter(oldest -> oldest.isBefore(requestedAt)).isPresent()) {
+                retryReasons.add("RabbitMQ's log still has copies; it drops them by their age"
                         + " (aion.service-broker.log-age and a day)");
             }
         } catch (IOException e) {
-            reasons.add(String.valueOf(e.getMessage()));
+            retryReasons.add(String.valueOf(e.getMessage()));
         }
     }
 
@@ -104,11 +104,11 @@ public final class LogCopies {
                     // readers do not store.
                     .headers(Map.of("CC", List.of(Names.LOG_STREAM), TrailHeaders.SENT, Micros.now(clock)))
                     .build();
-            for (int sent = 0; sent <= segmentBytes; sent += PADDING_BYTES) {
+            for (int sentBytes = 0; sentBytes <= segmentBytes; sentBytes += PADDING_MESSAGE_BYTES) {
                 channel.basicPublish(
-                        "", Names.progressKey(0), properties, new byte[Math.min(PADDING_BYTES, segmentBytes)]);
+                        "", Names.progressKey(0), properties, new byte[Math.min(PADDING_MESSAGE_BYTES, segmentBytes)]);
             }
-            channel.waitForConfirmsOrDie(CONFIRM_MILLIS);
+            channel.waitForConfirmsOrDie(CONFIRM_TIMEOUT_MILLIS);
         } catch (TimeoutException e) {
             throw new IOException("RabbitMQ's log is slow", e);
         }

@@ -12,7 +12,7 @@ import java.util.Map;
  * Scans the raw JSON of kanban for file references, so that the majority without any need not be parsed. False
  * positives are possible, but false negatives are not. Use an instance on one thread, for one batch of log entries.
  */
-final class FileMentions {
+final class FileReferenceScanner {
     /**
      * The bytes at which the scan looks closer. Each key that can refer to files has one rare letter: the L of
      * {@code fileList}, the P of {@code dataPath} and the y of {@code aion-payloads}. The scan also stops at a
@@ -21,27 +21,27 @@ final class FileMentions {
     private static final boolean[] STOP_BYTES = new boolean[256];
 
     static {
-        "LPy\\\0".chars().forEach(sign -> STOP_BYTES[sign] = true);
+        "LPy\\\0".chars().forEach(character -> STOP_BYTES[character] = true);
     }
 
     private final FileReferences references;
-    private final Map<String, Boolean> dataPaths = new HashMap<>();
+    private final Map<String, Boolean> resultByDataPath = new HashMap<>();
 
-    FileMentions(FileReferences references) {
+    FileReferenceScanner(FileReferences references) {
         this.references = references;
     }
 
     /** Returns false only if {@link FileReferences#pathsOf} would find nothing in this kanban or batch of kanban. */
-    boolean mayPointAtFiles(byte[] json) {
+    boolean mayReferToFiles(byte[] json) {
         for (int i = nextStop(json, 0); i < json.length; i = nextStop(json, i + 1)) {
-            boolean may = switch (json[i]) {
+            boolean isCandidate = switch (json[i]) {
                 case 'L' -> matchesAt(json, i - "\"file".length(), "\"fileList") && !matchesAt(json, i, "List\":[]");
-                case 'P' -> matchesAt(json, i - "\"data".length(), "\"dataPath") && dataPathMayPoint(json, i);
+                case 'P' -> matchesAt(json, i - "\"data".length(), "\"dataPath") && dataPathMayReferToFiles(json, i);
                 case 'y' -> matchesAt(json, i - "\"aion-pa".length(), "\"aion-payloads");
                 case '\\' -> matchesAt(json, i + 1, "u00");
                 default -> true;
             };
-            if (may) {
+            if (isCandidate) {
                 return true;
             }
         }
@@ -60,29 +60,29 @@ final class FileMentions {
      * Returns whether the value of {@code dataPath} may refer to files. Also returns true if the value has escapes or
      * unusual spacing, which this scan can't interpret.
      *
-     * @param sign the index of the P in {@code dataPath}
+     * @param indexOfP the index of the P in {@code dataPath}
      */
-    private boolean dataPathMayPoint(byte[] json, int sign) {
-        String opening = "Path\":\"";
-        int start = sign + opening.length();
+    private boolean dataPathMayReferToFiles(byte[] json, int indexOfP) {
+        String valuePrefix = "Path\":\"";
+        int start = indexOfP + valuePrefix.length();
         int end = start;
         while (end < json.length && json[end] != '"' && json[end] != '\\') {
             end++;
         }
-        return !matchesAt(json, sign, opening)
+        return !matchesAt(json, indexOfP, valuePrefix)
                 || !matchesAt(json, end, "\"")
-                || dataPaths.computeIfAbsent(new String(json, start, end - start, UTF_8), this::pointsAtFiles);
+                || resultByDataPath.computeIfAbsent(new String(json, start, end - start, UTF_8), this::refersToFiles);
     }
 
-    private boolean pointsAtFiles(String dataPath) {
+    private boolean refersToFiles(String dataPath) {
         return !references
                 .pathsOf(Kanban.empty().withFiles(dataPath, List.of()), "")
                 .isEmpty();
     }
 
-    private static boolean matchesAt(byte[] json, int at, String ascii) {
+    private static boolean matchesAt(byte[] json, int offset, String ascii) {
         for (int i = 0; i < ascii.length(); i++) {
-            if (at < 0 || at + i >= json.length || json[at + i] != ascii.charAt(i)) {
+            if (offset < 0 || offset + i >= json.length || json[offset + i] != ascii.charAt(i)) {
                 return false;
             }
         }

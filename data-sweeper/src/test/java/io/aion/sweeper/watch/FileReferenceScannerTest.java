@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class FileMentionsTest {
+class FileReferenceScannerTest {
     private final FileReferences pointers = new FileReferences(List.of(Path.of("/aion/Data")));
-    private final FileMentions mentions = new FileMentions(pointers);
+    private final FileReferenceScanner mentions = new FileReferenceScanner(pointers);
 
     @Test
     void aReadingIsNotDecoded() {
         for (String folder : List.of("", "/aion/Data/press_1")) {
             Kanban reading = Kanban.of(Map.of("圧力", 3, "note", "a \"b\"")).withFiles(folder, List.of());
-            assertThat(mentions.mayPointAtFiles(KanbanCodec.toJson(reading))).isFalse();
+            assertThat(mentions.mayReferToFiles(KanbanCodec.toJson(reading))).isFalse();
         }
     }
 
@@ -40,8 +40,8 @@ class FileMentionsTest {
             assertThat(pointers.pathsOf(KanbanCodec.fromJson(json.getBytes(UTF_8)), "press_1"))
                     .as(json)
                     .isNotEmpty();
-            assertThat(mentions.mayPointAtFiles(json.getBytes(UTF_8))).as(json).isTrue();
-            assertThat(mentions.mayPointAtFiles(json.getBytes(UTF_16LE)))
+            assertThat(mentions.mayReferToFiles(json.getBytes(UTF_8))).as(json).isTrue();
+            assertThat(mentions.mayReferToFiles(json.getBytes(UTF_16LE)))
                     .as(json)
                     .isTrue();
         });
@@ -50,7 +50,7 @@ class FileMentionsTest {
     @Test
     void aBodyThatIsCutOffIsLeftToTheDecoder() {
         for (String json : List.of("{\"dataPath", "{\"dataPath\":\"", "{\"fileList\":[")) {
-            assertThat(mentions.mayPointAtFiles(json.getBytes(UTF_8))).isTrue();
+            assertThat(mentions.mayReferToFiles(json.getBytes(UTF_8))).isTrue();
         }
     }
 }

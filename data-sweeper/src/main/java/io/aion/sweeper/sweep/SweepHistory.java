@@ -10,19 +10,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the most recent sweeps, newest first. They survive a restart unless the disk was too full to store them. */
-final class History {
+final class SweepHistory {
 
-    private static final Logger log = LoggerFactory.getLogger(History.class);
+    private static final Logger log = LoggerFactory.getLogger(SweepHistory.class);
     /** Covers three days with one sweep every half hour. */
     private static final int MAX_SWEEPS = 150;
 
     private final AtomicFile file;
     private final Deque<Swept> sweeps = new ArrayDeque<>();
 
-    History(AtomicFile file) {
+    SweepHistory(AtomicFile file) {
         this.file = file;
         try {
-            file.read().lines().limit(MAX_SWEEPS).forEach(line -> Swept.of(line).ifPresent(sweeps::addLast));
+            file.read().lines().limit(MAX_SWEEPS).forEach(line -> Swept.parseLine(line).ifPresent(sweeps::addLast));
         } catch (IOException e) {
             log.warn("the earlier sweeps can't be read: {}", e.toString());
         }
@@ -32,13 +32,13 @@ final class History {
         return List.copyOf(sweeps);
     }
 
-    synchronized void add(Swept swept) {
-        sweeps.addFirst(swept);
+    synchronized void add(Swept sweep) {
+        sweeps.addFirst(sweep);
         if (sweeps.size() > MAX_SWEEPS) {
             sweeps.removeLast();
         }
         try {
-            file.write(sweeps.stream().map(Swept::line).collect(Collectors.joining("\n", "", "\n")));
+            file.write(sweeps.stream().map(Swept::toLine).collect(Collectors.joining("\n", "", "\n")));
         } catch (IOException e) {
             log.debug("the sweeps were not written down", e);
         }

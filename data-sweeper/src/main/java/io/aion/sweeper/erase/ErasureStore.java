@@ -18,19 +18,19 @@ import tools.jackson.databind.json.JsonMapper;
  * Stores all erasures (requests to erase personal data) in a file, newest first. Only one thread may write, but any
  * thread may read.
  */
-final class Erasures {
+final class ErasureStore {
 
-    private static final Logger log = LoggerFactory.getLogger(Erasures.class);
+    private static final Logger log = LoggerFactory.getLogger(ErasureStore.class);
 
     /** Limits the file to about 400 kB. The oldest completed erasures are dropped first. */
     private static final int MAX_ENTRIES = 1_000;
 
     private final AtomicFile file;
-    private volatile List<Erasure> all = List.of();
+    private volatile List<Erasure> erasures = List.of();
     /** The modification time of the file at the last read or write. */
     private Optional<Instant> lastModified = Optional.empty();
 
-    Erasures(AtomicFile file) {
+    ErasureStore(AtomicFile file) {
         this.file = file;
         reload();
     }
@@ -48,9 +48,9 @@ final class Erasures {
         try {
             String content = file.read();
             if (!content.isEmpty()) {
-                List<Erasure> read = List.of(JsonMapper.shared().readValue(content, Erasure[].class));
-                Set<String> known = read.stream().map(Erasure::id).collect(Collectors.toSet());
-                all = Stream.concat(all.stream().filter(one -> !known.contains(one.id())), read.stream())
+                List<Erasure> stored = List.of(JsonMapper.shared().readValue(content, Erasure[].class));
+                Set<String> storedIds = stored.stream().map(Erasure::id).collect(Collectors.toSet());
+                erasures = Stream.concat(erasures.stream().filter(erasure -> !storedIds.contains(erasure.id())), stored.stream())
                         .toList();
             }
         } catch (IOException | JacksonException e) {
@@ -59,20 +59,20 @@ final class Erasures {
     }
 
     List<Erasure> all() {
-        return all;
+        return erasures;
     }
 
-    List<Erasure> open() {
-        return all.stream().filter(one -> one.done() == null).toList();
+    List<Erasure> openErasures() {
+        return erasures.stream().filter(erasure -> erasure.done() == null).toList();
     }
 
     Optional<Erasure> get(String id) {
-        return all.stream().filter(one -> one.id().equals(id)).findFirst();
+        return erasures.stream().filter(erasure -> erasure.id().equals(id)).findFirst();
     }
 
     /** Returns whether the limit of open erasures is reached. */
     boolean isFull() {
-        return open().size() >= MAX_ENTRIES;
+        return openErasures().size() >= MAX_ENTRIES;
     }
 
     /**
@@ -81,32 +81,32 @@ final class Erasures {
      */
     void put(Erasure erasure) {
         reload();
-        List<Erasure> next = new ArrayList<>(all);
+        List<Erasure> updated = new ArrayList<>(erasures);
         if (get(erasure.id()).isPresent()) {
-            next.replaceAll(one -> one.id().equals(erasure.id()) ? erasure : one);
+            updated.replaceAll(existing -> existing.id().equals(erasure.id()) ? erasure : existing);
         } else {
-            next.addFirst(erasure);
+            updated.addFirst(erasure);
         }
-        for (int i = next.size() - 1; i >= 0 && next.size() > MAX_ENTRIES; i--) {
-            if (next.get(i).done() != null) {
-                next.remove(i);
+        for (int i = updated.size() - 1; i >= 0 && updated.size() > MAX_ENTRIES; i--) {
+            if (updated.get(i).done() != null) {
+                updated.remove(i);
             }
         }
-        write(next);
+        write(updated);
     }
 
     /** Reopens all erasures that were requested up to the given time. */
     void reopen(Instant until) {
         reload();
-        write(all.stream()
-                .map(one -> one.asked().isAfter(until) ? one : one.reopened("a backup was restored since"))
+        write(erasures.stream()
+                .map(erasure -> erasure.asked().isAfter(until) ? erasure : erasure.reopened("a backup was restored since"))
                 .toList());
     }
 
-    private void write(List<Erasure> next) {
-        all = List.copyOf(next);
+    private void write(List<Erasure> updated) {
+        erasures = List.copyOf(updated);
         try {
-            file.write(JsonMapper.shared().writeValueAsString(next));
+            file.write(JsonMapper.shared().writeValueAsString(updated));
             lastModified = file.lastModified();
         } catch (IOException e) {
             log.error("erasures can't be written down, so a restart forgets them; is the disk full? {}", e.toString());

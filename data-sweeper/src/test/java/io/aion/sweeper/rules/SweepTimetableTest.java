@@ -9,18 +9,18 @@ import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TimetableTest {
+class SweepTimetableTest {
 
     private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
 
-    private final Timetable timetable = new Timetable(ZoneId.of("Asia/Tokyo"));
+    private final SweepTimetable timetable = new SweepTimetable(ZoneId.of("Asia/Tokyo"));
 
     private static SweepRule rule(SweepSchedule turn) {
         return new SweepRule(
                 "r",
                 new RuleScope.Folder("Data"),
                 NamePattern.ALL,
-                new SweepRule.Limits(1, SweepRule.NONE, SweepRule.NONE, 0, false),
+                new SweepRule.Limits(1, SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 0, false),
                 Duration.ZERO,
                 false,
                 turn,
@@ -30,7 +30,7 @@ class TimetableTest {
     /** Whether it is due after so much time, when the clock on the wall was set by so much. */
     private boolean due(SweepRule rule, Duration later, Duration set) {
         return !timetable
-                .due(List.of(rule), NOON.plus(later).plus(set), NOON.plus(later))
+                .dueRules(List.of(rule), NOON.plus(later).plus(set), NOON.plus(later))
                 .isEmpty();
     }
 
@@ -59,7 +59,7 @@ class TimetableTest {
 
     @Test
     void againAfterAPause() {
-        SweepRule rule = rule(new SweepSchedule.Every(Duration.ofMinutes(10)));
+        SweepRule rule = rule(new SweepSchedule.FixedDelay(Duration.ofMinutes(10)));
         assertThat(due(rule, Duration.ZERO, Duration.ZERO)).isTrue();
         timetable.markRun(List.of(rule), NOON);
         assertThat(due(rule, Duration.ofMinutes(9), Duration.ofDays(300))).isFalse();
