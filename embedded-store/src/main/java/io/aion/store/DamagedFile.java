@@ -34,13 +34,13 @@ final class DamagedFile {
      * files can't fill the disk.
      */
     static void moveAside(Path file, Throwable failure) {
-        Path aside = file.resolveSibling(file.getFileName() + ".damaged");
+        Path damagedPath = file.resolveSibling(file.getFileName() + ".damaged");
         try {
-            Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(file, damagedPath, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new StoreUnavailableException(file + " is damaged and can't be renamed (" + e + "); move it away", e);
         }
         Throwable cause = failure instanceof StoreUnavailableException ? failure.getCause() : failure;
-        log.error("{} is damaged ({}). It was moved to {}, and the log of kanban begins anew", file, cause, aside);
+        log.error("{} is damaged ({}). It was moved to {}, and the log of kanban begins anew", file, cause, damagedPath);
     }
 }

@@ -9,25 +9,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * A running MongoDB-compatible server. Writes become durable in the order of their acknowledgement, and atomically with
  * their index entries. A write with {@code j: true} is on disk when it is acknowledged, and any other write is on disk
- * within {@link StoreOptions#commitEvery()}. There is no authentication, so bind it to loopback.
+ * within {@link StoreOptions#commitInterval()}. There is no authentication, so bind it to loopback.
  */
 public final class EmbeddedStore implements AutoCloseable {
 
     /** A command blocks its worker thread, so several are needed to keep a long scan from delaying writes. */
-    private static final int WORKERS = 8;
+    private static final int WORKER_THREADS = 8;
 
     private final StoreFile file;
     private final MongoServer server;
     private final int port;
     /** Completes with the first failure of the data file, or with null when the store is closed. */
-    private final CompletableFuture<@Nullable Throwable> stopped;
+    private final CompletableFuture<@Nullable Throwable> termination;
 
     private EmbeddedStore(
-            StoreFile file, MongoServer server, int port, CompletableFuture<@Nullable Throwable> stopped) {
+            StoreFile file, MongoServer server, int port, CompletableFuture<@Nullable Throwable> termination) {
         this.file = file;
         this.server = server;
         this.port = port;
-        this.stopped = stopped;
+        this.termination = termination;
     }
 
     /**
@@ -49,21 +49,21 @@ public final class EmbeddedStore implements AutoCloseable {
         try {
             return start(options, DamagedFile.isCauseOf(failure));
         } catch (StoreUnavailableException e) {
-            if (options.data() == null || !DamagedFile.isCauseOf(e)) {
+            if (options.dataFolder() == null || !DamagedFile.isCauseOf(e)) {
                 throw e;
             }
             // Start again with an empty file, which needs no verification.
-            DamagedFile.moveAside(options.data().resolve(StoreFile.NAME), e);
+            DamagedFile.moveAside(options.dataFolder().resolve(StoreFile.FILE_NAME), e);
             return start(options, false);
         }
     }
 
-    private static EmbeddedStore start(StoreOptions options, boolean verify) {
-        CompletableFuture<@Nullable Throwable> stopped = new CompletableFuture<>();
-        StoreFile file = StoreFile.open(options, stopped::complete);
+    private static EmbeddedStore start(StoreOptions options, boolean shouldVerify) {
+        CompletableFuture<@Nullable Throwable> termination = new CompletableFuture<>();
+        StoreFile file = StoreFile.open(options, termination::complete);
         MongoServer server;
         try {
-            if (verify) {
+            if (shouldVerify) {
                 file.write(false, () -> {
                     verifyAll(file);
                     return null;
@@ -72,28 +72,28 @@ public final class EmbeddedStore implements AutoCloseable {
             server = new MongoServer(new StoreBackend(file));
         } catch (RuntimeException e) {
             file.close();
-            throw new StoreUnavailableException("can't read the data in " + options.data() + ": " + e.getMessage(), e);
+            throw new StoreUnavailableException("can't read the data in " + options.dataFolder() + ": " + e.getMessage(), e);
         }
         try {
             // The 1 is the number of threads that accept connections.
-            server.bind(new InetSocketAddress(options.bind(), options.port()), 1, WORKERS);
+            server.bind(new InetSocketAddress(options.bindAddress(), options.port()), 1, WORKER_THREADS);
         } catch (RuntimeException e) {
             file.close();
             throw new StoreUnavailableException(
-                    "can't listen on " + options.bind() + ":" + options.port() + " (" + e.getMessage()
+                    "can't listen on " + options.bindAddress() + ":" + options.port() + " (" + e.getMessage()
                             + "); choose another --port, or 0 for a free one",
                     e);
         }
-        return new EmbeddedStore(file, server, server.getLocalAddress().getPort(), stopped);
+        return new EmbeddedStore(file, server, server.getLocalAddress().getPort(), termination);
     }
 
     /** Throws if a page of documents or of an index can't be read. */
     private static void verifyAll(StoreFile file) {
         for (String name : file.mapNames()) {
-            if (name.startsWith(StoreDatabase.DOCUMENTS)) {
-                file.documents(name).values().forEach(Bson::checkFrame);
-            } else if (name.startsWith(StoreDatabase.INDEX)) {
-                file.index(name).forEach((_, _) -> {});
+            if (name.startsWith(FileBackedDatabase.DOCUMENTS_PREFIX)) {
+                file.openDocumentMap(name).values().forEach(Bson::checkFrame);
+            } else if (name.startsWith(FileBackedDatabase.INDEX_PREFIX)) {
+                file.openIndexMap(name).forEach((_, _) -> {});
             }
         }
     }
@@ -116,13 +116,13 @@ public final class EmbeddedStore implements AutoCloseable {
     /** Waits until the data file fails and returns the failure. Returns {@code null} if the store is closed first. */
     @Nullable
     Throwable awaitFailure() throws InterruptedException, ExecutionException {
-        return stopped.get();
+        return termination.get();
     }
 
     @Override
     public void close() {
         server.shutdownNow();
         file.close();
-        stopped.complete(null);
+        termination.complete(null);
     }
 }

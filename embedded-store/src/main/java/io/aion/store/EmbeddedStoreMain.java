@@ -10,8 +10,8 @@ public final class EmbeddedStoreMain {
 
     private static final Logger log = LoggerFactory.getLogger(EmbeddedStoreMain.class);
 
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
     private EmbeddedStoreMain() {}
 
@@ -42,27 +42,27 @@ public final class EmbeddedStoreMain {
     }
 
     /** Reopens the store on the same port after each failure, with exponential backoff, until the JVM shuts down. */
-    private static void keepOpen(EmbeddedStore first, StoreOptions options) throws Exception {
-        EmbeddedStore store = first;
-        int port = first.port();
-        Duration pause = FIRST_PAUSE;
+    private static void keepOpen(EmbeddedStore initialStore, StoreOptions options) throws Exception {
+        EmbeddedStore store = initialStore;
+        int port = initialStore.port();
+        Duration backoff = INITIAL_BACKOFF;
         while (true) {
             Thread hook = closeAtExit(store);
-            announce(options, port);
+            announceReady(options, port);
             Throwable failure = store.awaitFailure();
             if (!removeHook(hook)) {
                 return;
             }
-            log.error("the data file failed; trying to open it again in {} s", pause.toSeconds(), failure);
+            log.error("the data file failed; trying to open it again in {} s", backoff.toSeconds(), failure);
             store.close();
             while (true) {
-                Thread.sleep(pause);
-                pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
+                Thread.sleep(backoff);
+                backoff = backoff.multipliedBy(2).compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : backoff.multipliedBy(2);
                 try {
-                    store = EmbeddedStore.reopen(options.onPort(port), failure);
+                    store = EmbeddedStore.reopen(options.withPort(port), failure);
                     break;
                 } catch (StoreUnavailableException e) {
-                    log.error("{}; next try in {} s", e.getMessage(), pause.toSeconds());
+                    log.error("{}; next try in {} s", e.getMessage(), backoff.toSeconds());
                 }
             }
         }
@@ -82,8 +82,8 @@ public final class EmbeddedStoreMain {
         }
     }
 
-    private static void announce(StoreOptions options, int port) throws Exception {
-        log.info("accepting connections on {}:{}, data in {}", options.bind(), port, options.data());
+    private static void announceReady(StoreOptions options, int port) throws Exception {
+        log.info("accepting connections on {}:{}, data in {}", options.bindAddress(), port, options.dataFolder());
         if (options.readyFile() != null) {
             java.nio.file.Path temporary =
                     options.readyFile().resolveSibling(options.readyFile().getFileName() + ".part");

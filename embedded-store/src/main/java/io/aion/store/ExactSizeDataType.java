@@ -11,10 +11,10 @@ import org.h2.mvstore.type.DataType;
  */
 final class ExactSizeDataType<T> extends BasicDataType<T> {
 
-    private final DataType<T> type;
+    private final DataType<T> delegate;
 
-    ExactSizeDataType(DataType<T> type) {
-        this.type = type;
+    ExactSizeDataType(DataType<T> delegate) {
+        this.delegate = delegate;
     }
 
     @Override
@@ -24,26 +24,26 @@ final class ExactSizeDataType<T> extends BasicDataType<T> {
 
     @Override
     public int getMemory(T value) {
-        return type.getMemory(value);
+        return delegate.getMemory(value);
     }
 
     @Override
-    public int compare(T one, T other) {
-        return type.compare(one, other);
+    public int compare(T first, T second) {
+        return delegate.compare(first, second);
     }
 
     @Override
     public void write(WriteBuffer out, T value) {
-        type.write(out, value);
+        delegate.write(out, value);
     }
 
     @Override
     public T read(ByteBuffer in) {
-        return type.read(in);
+        return delegate.read(in);
     }
 
     @Override
     public T[] createStorage(int size) {
-        return type.createStorage(size);
+        return delegate.createStorage(size);
     }
 }

@@ -13,9 +13,9 @@ final class HeapTrimmer {
      * The heap growth that triggers a collection. It is twice the size of the young generation, so that short-lived
      * garbage alone triggers none.
      */
-    private static final long GROWTH = 16 << 20;
+    private static final long MAX_GROWTH_BYTES = 16 << 20;
 
-    private long baseline = used();
+    private long baselineBytes = usedBytes();
 
     private HeapTrimmer() {}
 
@@ -27,14 +27,14 @@ final class HeapTrimmer {
     }
 
     private void trim() {
-        if (used() > baseline + GROWTH) {
+        if (usedBytes() > baselineBytes + MAX_GROWTH_BYTES) {
             System.gc();
-            baseline = used();
+            baselineBytes = usedBytes();
         }
-        baseline = Math.min(baseline, used());
+        baselineBytes = Math.min(baselineBytes, usedBytes());
     }
 
-    private static long used() {
+    private static long usedBytes() {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }

@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query plan: the index and the key ranges to scan.
  *
- * @param ordered whether the index yields the documents in the requested order
- * @param backwards whether to scan the ranges in reverse
+ * @param isOrdered whether the index yields the documents in the requested order
+ * @param isReversed whether to scan the ranges in reverse
  */
-record IndexScan(StoreIndex index, List<Range> ranges, boolean ordered, boolean backwards) {
+record IndexScan(StoreIndex index, List<Range> ranges, boolean isOrdered, boolean isReversed) {
 
     /** The maximum number of {@code $in} values that are looked up individually. */
     private static final int MAX_RANGES = 10_000;
     /** If the best index yields more candidates than this, the plan prefers an index that makes sorting unnecessary. */
-    private static final int MAX_TO_SORT = 10_000;
+    private static final int MAX_CANDIDATES_TO_SORT = 10_000;
 
-    long count() {
+    long countEntries() {
         return ranges.stream().mapToLong(index::count).sum();
     }
 
@@ -35,42 +35,42 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean ordered, boolean 
      * scan.
      */
     static @Nullable IndexScan plan(List<StoreIndex> indexes, Document query, @Nullable Document orderBy) {
-        Conditions conditions = Conditions.of(query);
+        IndexConditions conditions = IndexConditions.of(query);
         @Nullable IndexScan best = null;
         @Nullable IndexScan bestOrdered = null;
-        long fewest = Long.MAX_VALUE;
-        long fewestOrdered = Long.MAX_VALUE;
+        long bestCount = Long.MAX_VALUE;
+        long bestOrderedCount = Long.MAX_VALUE;
         for (StoreIndex index : indexes) {
             IndexScan scan = of(index, conditions, orderBy);
             if (scan == null) {
                 continue;
             }
-            long count = scan.count();
-            if (count < fewest || (count == fewest && scan.ordered())) {
+            long count = scan.countEntries();
+            if (count < bestCount || (count == bestCount && scan.isOrdered())) {
                 best = scan;
-                fewest = count;
+                bestCount = count;
             }
-            if (scan.ordered() && count < fewestOrdered) {
+            if (scan.isOrdered() && count < bestOrderedCount) {
                 bestOrdered = scan;
-                fewestOrdered = count;
+                bestOrderedCount = count;
             }
         }
-        boolean sorts = orderBy != null && !orderBy.isEmpty();
-        return sorts && fewest > MAX_TO_SORT && bestOrdered != null ? bestOrdered : best;
+        boolean needsOrder = orderBy != null && !orderBy.isEmpty();
+        return needsOrder && bestCount > MAX_CANDIDATES_TO_SORT && bestOrdered != null ? bestOrdered : best;
     }
 
     /**
      * Plans the scan of one index: equality conditions fix its leading fields, and bounds on the next field narrow each
      * range. Returns null if the index neither narrows the search nor provides the order.
      */
-    private static @Nullable IndexScan of(StoreIndex index, Conditions conditions, @Nullable Document orderBy) {
+    private static @Nullable IndexScan of(StoreIndex index, IndexConditions conditions, @Nullable Document orderBy) {
         List<String> fields = index.fields();
         List<KeyPrefix> prefixes = List.of(new KeyPrefix(List.of()));
-        int used = 0;
-        while (used < fields.size()) {
-            List<@Nullable Object> values = conditions.oneOf(fields.get(used));
+        int fixedFieldCount = 0;
+        while (fixedFieldCount < fields.size()) {
+            List<@Nullable Object> values = conditions.allowedValues(fields.get(fixedFieldCount));
             if (values == null
-                    || (index.skipsMissing() && values.contains(null))
+                    || (index.isSparseIndex() && values.contains(null))
                     || (long) prefixes.size() * values.size() > MAX_RANGES) {
                 break;
             }
@@ -78,31 +78,31 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean ordered, boolean 
                     .flatMap(prefix -> values.stream().map(prefix::with))
                     .distinct()
                     .toList();
-            used++;
+            fixedFieldCount++;
         }
-        String next = used < fields.size() ? fields.get(used) : "";
-        Object low = conditions.low(next);
-        Object high = conditions.high(next);
-        boolean bounded = low != null || high != null;
+        String nextField = fixedFieldCount < fields.size() ? fields.get(fixedFieldCount) : "";
+        Object lowerBound = conditions.lowerBound(nextField);
+        Object upperBound = conditions.upperBound(nextField);
+        boolean hasBound = lowerBound != null || upperBound != null;
         // A scan is ordered only if it has a single range. An index on an array (multikey) can provide only the order
         // by _id, because _id is never an array.
-        Direction direction = prefixes.size() == 1 && (!index.isMultikey() || next.equals("_id"))
-                ? Direction.of(orderBy, fields, used)
+        Direction direction = prefixes.size() == 1 && (!index.isMultikey() || nextField.equals("_id"))
+                ? Direction.of(orderBy, fields, fixedFieldCount)
                 : Direction.NONE;
         // A sparse index omits documents, so it can be used only with a condition on its fields.
-        boolean helps = used > 0 || bounded || (direction != Direction.NONE && !index.skipsMissing());
-        if (!helps) {
+        boolean isUseful = fixedFieldCount > 0 || hasBound || (direction != Direction.NONE && !index.isSparseIndex());
+        if (!isUseful) {
             return null;
         }
         List<Range> ranges =
-                prefixes.stream().map(prefix -> prefix.range(low, high)).toList();
+                prefixes.stream().map(prefix -> prefix.range(lowerBound, upperBound)).toList();
         return new IndexScan(index, ranges, direction != Direction.NONE, direction == Direction.BACKWARDS);
     }
 
     /** Returns the positions of the candidate documents, without duplicates. */
     Stream<Long> positions() {
-        Stream<Long> all = ranges.stream().flatMap(range -> stream(index.positions(range, backwards)));
-        return index.isMultikey() ? all.distinct() : all;
+        Stream<Long> positions = ranges.stream().flatMap(range -> stream(index.positions(range, isReversed)));
+        return index.isMultikey() ? positions.distinct() : positions;
     }
 
     static Stream<Long> stream(Iterator<Long> positions) {
@@ -118,21 +118,21 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean ordered, boolean 
          * Returns the scan direction in which the fields after the fixed ones give the requested order, or
          * {@link #NONE}.
          */
-        static Direction of(@Nullable Document orderBy, List<String> fields, int fixed) {
-            if (orderBy == null || orderBy.isEmpty() || fixed + orderBy.size() > fields.size()) {
+        static Direction of(@Nullable Document orderBy, List<String> fields, int fixedFieldCount) {
+            if (orderBy == null || orderBy.isEmpty() || fixedFieldCount + orderBy.size() > fields.size()) {
                 return NONE;
             }
             Direction direction = NONE;
-            int i = fixed;
+            int i = fixedFieldCount;
             for (var order : orderBy.entrySet()) {
                 if (!order.getKey().equals(fields.get(i++)) || !(order.getValue() instanceof Number sign)) {
                     return NONE;
                 }
-                Direction wanted = sign.intValue() < 0 ? BACKWARDS : FORWARDS;
-                if (direction != NONE && direction != wanted) {
+                Direction fieldDirection = sign.intValue() < 0 ? BACKWARDS : FORWARDS;
+                if (direction != NONE && direction != fieldDirection) {
                     return NONE;
                 }
-                direction = wanted;
+                direction = fieldDirection;
             }
             return direction;
         }
@@ -142,25 +142,25 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean ordered, boolean 
     private record KeyPrefix(List<@Nullable Object> values) {
 
         KeyPrefix with(@Nullable Object value) {
-            List<@Nullable Object> longer = new ArrayList<>(values);
-            longer.add(value == null ? null : normalize(value));
-            return new KeyPrefix(longer);
+            List<@Nullable Object> extended = new ArrayList<>(values);
+            extended.add(value == null ? null : normalize(value));
+            return new KeyPrefix(extended);
         }
 
         /**
          * Returns the keys with this prefix whose next field is within the bounds. As in MongoDB, a range with one
          * bound covers only values of that bound's type.
          */
-        Range range(@Nullable Object low, @Nullable Object high) {
-            if (low == null && high == null) {
-                return new Range(bytes().toBytes(), bytes().end());
+        Range range(@Nullable Object lowerBound, @Nullable Object upperBound) {
+            if (lowerBound == null && upperBound == null) {
+                return new Range(encode().toBytes(), encode().endOfPrefix());
             }
-            byte[] from = low != null ? bytes().add(low).toBytes() : bytes().startOfType(Objects.requireNonNull(high));
-            byte[] to = high != null ? bytes().add(high).end() : bytes().endOfType(Objects.requireNonNull(low));
+            byte[] from = lowerBound != null ? encode().add(lowerBound).toBytes() : encode().startOfType(Objects.requireNonNull(upperBound));
+            byte[] to = upperBound != null ? encode().add(upperBound).endOfPrefix() : encode().endOfType(Objects.requireNonNull(lowerBound));
             return new Range(from, to);
         }
 
-        private KeyBytes bytes() {
+        private KeyBytes encode() {
             KeyBytes bytes = new KeyBytes();
             values.forEach(bytes::add);
             return bytes;

@@ -17,55 +17,55 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyBytes {
 
-    private static final int NULL = 0x10;
-    private static final int NUMBER = 0x20;
-    private static final int STRING = 0x30;
-    private static final int DOCUMENT = 0x40;
-    private static final int LIST = 0x50;
-    private static final int BINARY = 0x60;
-    private static final int OBJECT_ID = 0x70;
-    private static final int BOOLEAN = 0x80;
-    private static final int INSTANT = 0x90;
-    private static final int OTHER = 0xA0;
+    private static final int NULL_TAG = 0x10;
+    private static final int NUMBER_TAG = 0x20;
+    private static final int STRING_TAG = 0x30;
+    private static final int DOCUMENT_TAG = 0x40;
+    private static final int LIST_TAG = 0x50;
+    private static final int BINARY_TAG = 0x60;
+    private static final int OBJECT_ID_TAG = 0x70;
+    private static final int BOOLEAN_TAG = 0x80;
+    private static final int INSTANT_TAG = 0x90;
+    private static final int OTHER_TAG = 0xA0;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream(64);
 
     KeyBytes add(@Nullable Object value) {
         switch (value) {
-            case null -> out.write(NULL);
-            case Missing missing -> out.write(NULL);
+            case null -> out.write(NULL_TAG);
+            case Missing missing -> out.write(NULL_TAG);
             case Number number -> addNumber(number);
             case String text -> {
-                out.write(STRING);
+                out.write(STRING_TAG);
                 addEscaped(text.getBytes(StandardCharsets.UTF_8));
             }
             case ObjectId id -> {
-                out.write(OBJECT_ID);
+                out.write(OBJECT_ID_TAG);
                 out.writeBytes(id.toByteArray());
             }
             case Boolean bool -> {
-                out.write(BOOLEAN);
+                out.write(BOOLEAN_TAG);
                 out.write(bool ? 1 : 0);
             }
             case Instant instant -> {
-                out.write(INSTANT);
+                out.write(INSTANT_TAG);
                 // Flipping the sign bit makes negative times sort first.
                 addLong(instant.toEpochMilli() ^ Long.MIN_VALUE);
             }
             case BinData data -> {
-                out.write(BINARY);
+                out.write(BINARY_TAG);
                 addEscaped(data.getData());
             }
             case Document document -> {
-                out.write(DOCUMENT);
+                out.write(DOCUMENT_TAG);
                 addBson(document);
             }
             case Collection<?> list -> {
-                out.write(LIST);
+                out.write(LIST_TAG);
                 addBson(new Document("", list));
             }
             default -> {
-                out.write(OTHER);
+                out.write(OTHER_TAG);
                 addBson(new Document("", value));
             }
         }
@@ -83,25 +83,25 @@ final class KeyBytes {
     }
 
     /** Returns an upper bound for all keys that start with the current prefix. */
-    byte[] end() {
+    byte[] endOfPrefix() {
         out.write(0xFF);
         return out.toByteArray();
     }
 
     /** Returns an upper bound for the keys that continue the current prefix with this value's type. */
     byte[] endOfType(Object value) {
-        out.write(typeOf(value) + 1);
+        out.write(typeTagOf(value) + 1);
         return out.toByteArray();
     }
 
     /** Returns a lower bound for the keys that continue the current prefix with this value's type. */
     byte[] startOfType(Object value) {
-        out.write(typeOf(value));
+        out.write(typeTagOf(value));
         return out.toByteArray();
     }
 
     /** Returns whether the value's type supports range queries. */
-    static boolean isOrdered(@Nullable Object value) {
+    static boolean supportsRanges(@Nullable Object value) {
         return value instanceof Number
                 || value instanceof String
                 || value instanceof Instant
@@ -109,7 +109,7 @@ final class KeyBytes {
                 || value instanceof Boolean;
     }
 
-    private static int typeOf(Object value) {
+    private static int typeTagOf(Object value) {
         return new KeyBytes().add(value).toBytes()[0] & 0xFF;
     }
 
@@ -118,13 +118,13 @@ final class KeyBytes {
      * other, makes the unsigned order equal the numeric order.
      */
     private void addNumber(Number number) {
-        out.write(NUMBER);
+        out.write(NUMBER_TAG);
         double value = number.doubleValue() == 0 ? 0.0 : number.doubleValue();
         long bits = Double.doubleToLongBits(value);
         addLong(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
         // The remainder distinguishes and orders longs beyond 2^53 that round to the same double.
-        long rest = number instanceof Long exact ? exact - (long) value : 0;
-        addLong(rest ^ Long.MIN_VALUE);
+        long remainder = number instanceof Long exact ? exact - (long) value : 0;
+        addLong(remainder ^ Long.MIN_VALUE);
     }
 
     private void addLong(long value) {

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 class OrderedFileStore extends SingleFileStore {
 
     /** H2's block size. */
-    static final int BLOCK = 4096;
+    static final int BLOCK_BYTES = 4096;
 
     /** The page size. A commit rewrites each changed page, so small pages reduce disk wear. H2's default is 16 KiB. */
-    static final int PAGE_BYTES = BLOCK;
+    static final int PAGE_BYTES = BLOCK_BYTES;
 
     /**
      * Limits recovery time. Each commit adds a chunk, and H2 scans all chunks after a power cut, at about a thousand
@@ -40,7 +40,7 @@ class OrderedFileStore extends SingleFileStore {
 
     private static final int SMALL_CHUNK_BLOCKS = 64;
 
-    private long written;
+    private long bytesWritten;
     private @Nullable FileChannel syncChannel;
 
     OrderedFileStore(int cacheMegabytes) {
@@ -48,8 +48,8 @@ class OrderedFileStore extends SingleFileStore {
     }
 
     /** Returns the bytes written since the file was opened. Call it only from the committing thread. */
-    long written() {
-        return written;
+    long bytesWritten() {
+        return bytesWritten;
     }
 
     /** Returns whether compaction should merge small chunks, regardless of their fill rate. */
@@ -96,17 +96,17 @@ class OrderedFileStore extends SingleFileStore {
 
     @Override
     protected void writeFully(@Nullable SFChunk chunk, long position, ByteBuffer bytes) {
-        written += bytes.remaining();
+        bytesWritten += bytes.remaining();
         // Write the body (all but the last block), sync, and then write the rest. The file's header, at position 0, is
         // written entirely after the sync: its blocks have checksums, so their order does not matter.
-        int body = position == 0 ? 0 : Math.max(0, bytes.remaining() - BLOCK);
-        super.writeFully(chunk, position, bytes.slice(bytes.position(), body));
-        if (body > 0 && position + body >= size()) {
+        int bodyLength = position == 0 ? 0 : Math.max(0, bytes.remaining() - BLOCK_BYTES);
+        super.writeFully(chunk, position, bytes.slice(bytes.position(), bodyLength));
+        if (bodyLength > 0 && position + bodyLength >= size()) {
             // Extend the file with an empty last block now, so that only the first of the commit's two syncs has to
             // write the file system's journal.
-            super.writeFully(chunk, position + body, ByteBuffer.allocate(BLOCK));
+            super.writeFully(chunk, position + bodyLength, ByteBuffer.allocate(BLOCK_BYTES));
         }
         sync();
-        super.writeFully(chunk, position + body, bytes.position(bytes.position() + body));
+        super.writeFully(chunk, position + bodyLength, bytes.position(bytes.position() + bodyLength));
     }
 }

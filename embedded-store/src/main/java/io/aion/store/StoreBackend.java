@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Handles every MongoDB command for the databases in one data file. */
 final class StoreBackend extends AbstractMongoBackend {
 
-    private static final Set<String> WRITES = Set.of(
+    private static final Set<String> WRITE_COMMANDS = Set.of(
             "insert",
             "update",
             "delete",
@@ -33,20 +33,20 @@ final class StoreBackend extends AbstractMongoBackend {
 
     private final StoreFile file;
     /** The connections that keep the file append-only while a backup copies it. */
-    private final Set<Channel> holders = ConcurrentHashMap.newKeySet();
+    private final Set<Channel> backupConnections = ConcurrentHashMap.newKeySet();
 
     StoreBackend(StoreFile file) {
         this.file = file;
         for (String mapName : file.mapNames()) {
-            if (mapName.startsWith(StoreDatabase.DOCUMENTS)) {
-                resolveDatabase(Utils.firstFragment(mapName.substring(StoreDatabase.DOCUMENTS.length())));
+            if (mapName.startsWith(FileBackedDatabase.DOCUMENTS_PREFIX)) {
+                resolveDatabase(Utils.firstFragment(mapName.substring(FileBackedDatabase.DOCUMENTS_PREFIX.length())));
             }
         }
     }
 
     @Override
     protected MongoDatabase openOrCreateDatabase(String databaseName) {
-        return new StoreDatabase(databaseName, file, getCursorRegistry());
+        return new FileBackedDatabase(databaseName, file, getCursorRegistry());
     }
 
     @Override
@@ -58,8 +58,8 @@ final class StoreBackend extends AbstractMongoBackend {
         if (command.equals("holdFile")) {
             // `aionctl backup` sends this command to make the file append-only. aionctl may be killed, so that mode
             // ends when the connection closes.
-            if (holders.add(channel)) {
-                file.hold();
+            if (backupConnections.add(channel)) {
+                file.beginAppendOnly();
             }
             return new Document("held", true).append("ok", 1.0);
         }
@@ -67,9 +67,9 @@ final class StoreBackend extends AbstractMongoBackend {
             Deadline.start(TimeUnit.MILLISECONDS.toNanos(millis.longValue()));
         }
         try {
-            if (WRITES.contains(command.toLowerCase(Locale.ROOT))) {
+            if (WRITE_COMMANDS.contains(command.toLowerCase(Locale.ROOT))) {
                 return file.write(
-                        asksForDurable(query), () -> super.handleCommand(channel, databaseName, command, query));
+                        requiresDurability(query), () -> super.handleCommand(channel, databaseName, command, query));
             }
             return file.read(() -> super.handleCommand(channel, databaseName, command, query));
         } catch (MongoServerException e) {
@@ -78,19 +78,19 @@ final class StoreBackend extends AbstractMongoBackend {
             log.error("{} on {} failed", command, databaseName, e);
             throw e;
         } finally {
-            Deadline.end();
+            Deadline.clear();
         }
     }
 
     @Override
     public void handleClose(Channel channel) {
         super.handleClose(channel);
-        if (holders.remove(channel)) {
-            file.release();
+        if (backupConnections.remove(channel)) {
+            file.endAppendOnly();
         }
     }
 
-    private static boolean asksForDurable(Document query) {
+    private static boolean requiresDurability(Document query) {
         return query.get("writeConcern") instanceof Document concern
                 && (concern.containsKey("j") ? Utils.isTrue(concern.get("j")) : "majority".equals(concern.get("w")));
     }

@@ -28,8 +28,8 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     /** The maximum BSON size of a result or of the input to a sort, because both are held in memory. */
     static final long MAX_RESULT_BYTES = 16 << 20;
 
-    private static final int DELETE_BATCH = 1_000;
-    private static final int DEADLINE_CHECK_INTERVAL = 256;
+    private static final int DELETE_BATCH_SIZE = 1_000;
+    private static final int DOCUMENTS_PER_DEADLINE_CHECK = 256;
 
     /**
      * An empty document that is stored after a large document, until the next insert overwrites it. The placeholder
@@ -54,17 +54,17 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
             String mapName) {
         super(database, name, options, cursors);
         this.file = file;
-        this.documents = file.documents(mapName);
+        this.documents = file.openDocumentMap(mapName);
         this.metadata = file.metadata();
         this.sizeKey = sizeKeyOf(mapName);
-        Long last = documents.lastKey();
+        Long lastPosition = documents.lastKey();
         // Positions start at 1. The next document overwrites a trailing placeholder.
-        this.nextPosition = last == null ? 1 : endsWithPlaceholder() ? last : last + 1;
+        this.nextPosition = lastPosition == null ? 1 : endsWithPlaceholder() ? lastPosition : lastPosition + 1;
     }
 
     private boolean endsWithPlaceholder() {
-        Long last = documents.lastKey();
-        return last != null && Arrays.equals(documents.get(last), PLACEHOLDER);
+        Long lastPosition = documents.lastKey();
+        return lastPosition != null && Arrays.equals(documents.get(lastPosition), PLACEHOLDER);
     }
 
     static String sizeKeyOf(String mapName) {
@@ -72,28 +72,28 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     }
 
     /** A document with its position and encoded size. */
-    private record Found(Document document, long position, int bytes) {}
+    private record StoredDocument(Document document, long position, int sizeBytes) {}
 
     @Override
     protected QueryResult queryDocuments(
             Document query, @Nullable Document orderBy, int skip, int limit, int batchSize, @Nullable Document fields) {
-        boolean natural = orderBy != null && orderBy.containsKey("$natural");
-        IndexScan scan = IndexScan.plan(readyIndexes, query, natural ? null : orderBy);
-        boolean sorted = natural || (scan != null && scan.ordered());
-        AtomicLong bytes = new AtomicLong();
-        Stream<Document> matches = matches(query, scan, isNaturalDescending(orderBy))
-                .peek(found -> {
-                    if (bytes.addAndGet(found.bytes()) > MAX_RESULT_BYTES) {
-                        throw tooLarge();
+        boolean isNaturalOrder = orderBy != null && orderBy.containsKey("$natural");
+        IndexScan scan = IndexScan.plan(readyIndexes, query, isNaturalOrder ? null : orderBy);
+        boolean isPresorted = isNaturalOrder || (scan != null && scan.isOrdered());
+        AtomicLong resultBytes = new AtomicLong();
+        Stream<Document> matches = findMatches(query, scan, isNaturalDescending(orderBy))
+                .peek(stored -> {
+                    if (resultBytes.addAndGet(stored.sizeBytes()) > MAX_RESULT_BYTES) {
+                        throw resultTooLargeError();
                     }
                 })
-                .map(Found::document);
+                .map(StoredDocument::document);
         // The stream is already filtered, so pass an empty query. The superclass only sorts, limits and projects.
         return matchDocumentsFromStream(
-                matches, new Document(), sorted ? null : orderBy, skip, limit, batchSize, fields);
+                matches, new Document(), isPresorted ? null : orderBy, skip, limit, batchSize, fields);
     }
 
-    private static MongoServerError tooLarge() {
+    private static MongoServerError resultTooLargeError() {
         return new MongoServerError(
                 292,
                 "QueryExceededMemoryLimitNoDiskUseAllowed",
@@ -101,14 +101,14 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
                         + " MiB; give it a limit, or an order that an index has");
     }
 
-    private Stream<Found> matches(Document query, @Nullable IndexScan scan, boolean backwards) {
-        return candidates(scan, backwards).filter(found -> documentMatchesQuery(found.document(), query));
+    private Stream<StoredDocument> findMatches(Document query, @Nullable IndexScan scan, boolean backwards) {
+        return findCandidates(scan, backwards).filter(stored -> documentMatchesQuery(stored.document(), query));
     }
 
     /**
      * Streams the documents of an index scan. Without a scan, streams all documents in insertion order or its reverse.
      */
-    private Stream<Found> candidates(@Nullable IndexScan scan, boolean backwards) {
+    private Stream<StoredDocument> findCandidates(@Nullable IndexScan scan, boolean backwards) {
         Stream<Long> positions;
         if (scan != null) {
             positions = scan.positions();
@@ -117,14 +117,14 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         } else {
             positions = IndexScan.stream(documents.keyIterator(null));
         }
-        long[] read = {0};
-        return positions.<Found>mapMulti((position, out) -> {
-            if (++read[0] % DEADLINE_CHECK_INTERVAL == 0) {
+        long[] readCount = {0};
+        return positions.<StoredDocument>mapMulti((position, out) -> {
+            if (++readCount[0] % DOCUMENTS_PER_DEADLINE_CHECK == 0) {
                 Deadline.check();
             }
             byte[] bson = documents.get(position);
             if (bson != null && !Arrays.equals(bson, PLACEHOLDER)) {
-                out.accept(new Found(Bson.decode(bson), position, bson.length));
+                out.accept(new StoredDocument(Bson.decode(bson), position, bson.length));
             }
         });
     }
@@ -134,8 +134,8 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         if (query == null || query.isEmpty()) {
             return super.count(query, skip, limit);
         }
-        Stream<Found> matches =
-                matches(query, IndexScan.plan(readyIndexes, query, null), false).skip(skip);
+        Stream<StoredDocument> matches =
+                findMatches(query, IndexScan.plan(readyIndexes, query, null), false).skip(skip);
         return (int) (limit > 0 ? matches.limit(limit) : matches).count();
     }
 
@@ -161,8 +161,8 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     @Override
     protected void handleUpdate(Long position, Document oldDocument, Document newDocument) {
         byte[] bson = Bson.encode(newDocument);
-        byte[] before = documents.put(position, bson);
-        addSize(bson.length - (before == null ? 0 : before.length));
+        byte[] oldBson = documents.put(position, bson);
+        addSize(bson.length - (oldBson == null ? 0 : oldBson.length));
     }
 
     @Override
@@ -190,8 +190,8 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
 
     @Override
     protected void removeDocument(Long position) {
-        byte[] before = documents.remove(position);
-        addSize(before == null ? 0 : -before.length);
+        byte[] oldBson = documents.remove(position);
+        addSize(oldBson == null ? 0 : -oldBson.length);
     }
 
     /** Deletes in batches, so that the changes of a large deletion need not fit in memory. */
@@ -199,11 +199,11 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     public int deleteDocuments(Document selector, int limit, Oplog oplog) {
         int deleted = 0;
         while (limit <= 0 || deleted < limit) {
-            int batchSize = limit <= 0 ? DELETE_BATCH : Math.min(DELETE_BATCH, limit - deleted);
-            List<Found> batch = matches(selector, IndexScan.plan(readyIndexes, selector, null), false)
+            int batchSize = limit <= 0 ? DELETE_BATCH_SIZE : Math.min(DELETE_BATCH_SIZE, limit - deleted);
+            List<StoredDocument> batch = findMatches(selector, IndexScan.plan(readyIndexes, selector, null), false)
                     .limit(batchSize)
                     .toList();
-            batch.forEach(found -> remove(found.document(), found.position()));
+            batch.forEach(stored -> remove(stored.document(), stored.position()));
             deleted += batch.size();
             if (batch.size() < batchSize) {
                 break;
@@ -215,7 +215,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
 
     @Override
     public void addIndex(Index<Long> index) {
-        if (readyIndexes.stream().anyMatch(known -> known.getName().equals(index.getName()))) {
+        if (readyIndexes.stream().anyMatch(existing -> existing.getName().equals(index.getName()))) {
             super.addIndex(index); // Throws if the existing index has a different definition.
             return;
         }
@@ -236,7 +236,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     /** Streams all documents, for building an index. */
     @Override
     protected Stream<DocumentWithPosition<Long>> streamAllDocumentsWithPosition() {
-        return candidates(null, false).map(found -> new DocumentWithPosition<>(found.document(), found.position()));
+        return findCandidates(null, false).map(stored -> new DocumentWithPosition<>(stored.document(), stored.position()));
     }
 
     @Override

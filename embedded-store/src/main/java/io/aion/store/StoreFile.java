@@ -26,14 +26,14 @@ final class StoreFile implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(StoreFile.class);
 
-    static final String NAME = "store.mv";
+    static final String FILE_NAME = "store.mv";
 
     /** The amount of uncommitted changes in memory that forces a commit. */
     private static final int MAX_UNSAVED_BYTES = 8 << 20;
     /** The file is compacted while the share of live data in its chunks is below this percentage. */
-    private static final int FILL_PERCENT = 50;
+    private static final int TARGET_FILL_PERCENT = 50;
 
-    private static final int REWRITE_BYTES = 2 << 20;
+    private static final int BYTES_PER_COMPACTION = 2 << 20;
     /**
      * Disables H2's time-based retention, which would reuse no space after the clock is set back. Space is reused once
      * no reader needs it and five synced commits have followed, so a power cut leaves a consistent file.
@@ -41,20 +41,20 @@ final class StoreFile implements AutoCloseable {
     private static final int NO_RETENTION = -1;
 
     /** The bytes written between two compactions. Compaction thus at most doubles the writes, and stops when idle. */
-    private static final long REWRITE_EVERY = 2L * REWRITE_BYTES;
+    private static final long BYTES_BETWEEN_COMPACTIONS = 2L * BYTES_PER_COMPACTION;
 
     private final MVStore store;
-    private final OrderedFileStore disk;
+    private final OrderedFileStore fileStore;
     private final ReentrantLock writeLock = new ReentrantLock();
     private final Thread committer;
     private final Consumer<Throwable> onFailure;
     private volatile boolean closed;
-    private long rewrittenAt;
-    private int holds;
+    private long bytesWrittenAtLastCompaction;
+    private int appendOnlyRequests;
 
-    private StoreFile(MVStore store, OrderedFileStore disk, StoreOptions options, Consumer<Throwable> onFailure) {
+    private StoreFile(MVStore store, OrderedFileStore fileStore, StoreOptions options, Consumer<Throwable> onFailure) {
         this.store = store;
-        this.disk = disk;
+        this.fileStore = fileStore;
         this.onFailure = onFailure;
         this.committer = Thread.ofPlatform().daemon().name("commit").unstarted(() -> commitLoop(options));
     }
@@ -66,37 +66,37 @@ final class StoreFile implements AutoCloseable {
     /**
      * Opens the data file.
      *
-     * @param disk an unopened file store; unused if the store is in memory
+     * @param fileStore an unopened file store; unused if the store is in memory
      */
-    static StoreFile open(StoreOptions options, OrderedFileStore disk, Consumer<Throwable> onFailure) {
+    static StoreFile open(StoreOptions options, OrderedFileStore fileStore, Consumer<Throwable> onFailure) {
         MVStore.Builder builder = new MVStore.Builder()
                 .autoCommitDisabled()
                 .autoCommitBufferSize(0)
                 .compress();
-        Path data = options.data();
+        Path dataFolder = options.dataFolder();
         try {
-            if (data != null) {
-                Files.createDirectories(data);
+            if (dataFolder != null) {
+                Files.createDirectories(dataFolder);
                 // Open the file for writing (not read-only) and without an encryption key.
-                disk.open(data.resolve(NAME).toAbsolutePath().toString(), false, null);
-                builder.adoptFileStore(disk);
+                fileStore.open(dataFolder.resolve(FILE_NAME).toAbsolutePath().toString(), false, null);
+                builder.adoptFileStore(fileStore);
             }
             MVStore store = builder.open();
-            if (data != null) {
+            if (dataFolder != null) {
                 store.setRetentionTime(NO_RETENTION);
             }
-            StoreFile file = new StoreFile(store, disk, options, onFailure);
+            StoreFile file = new StoreFile(store, fileStore, options, onFailure);
             file.committer.start();
             return file;
         } catch (IOException | MVStoreException e) {
             throw new StoreUnavailableException(
-                    "can't open the data in " + data + ": " + e.getMessage()
+                    "can't open the data in " + dataFolder + ": " + e.getMessage()
                             + "; another store may be running on it, or the folder can't be written",
                     e);
         }
     }
 
-    MVMap<byte[], Long> index(String name) {
+    MVMap<byte[], Long> openIndexMap(String name) {
         return store.openMap(
                 name,
                 new MVMap.Builder<byte[], Long>()
@@ -104,7 +104,7 @@ final class StoreFile implements AutoCloseable {
                         .valueType(LongDataType.INSTANCE));
     }
 
-    MVMap<Long, byte[]> documents(String name) {
+    MVMap<Long, byte[]> openDocumentMap(String name) {
         return store.openMap(
                 name,
                 new MVMap.Builder<Long, byte[]>()
@@ -125,7 +125,7 @@ final class StoreFile implements AutoCloseable {
         return store.getMapNames();
     }
 
-    void remove(String mapName) {
+    void removeMap(String mapName) {
         store.removeMap(mapName);
     }
 
@@ -174,19 +174,19 @@ final class StoreFile implements AutoCloseable {
         }
     }
 
-    /** Makes commits append-only until {@link #release}, so that a sequential copy of the file is consistent. */
-    void hold() {
-        changeHolds(1);
+    /** Makes commits append-only until {@link #endAppendOnly}, so that a sequential copy of the file is consistent. */
+    void beginAppendOnly() {
+        addAppendOnlyRequests(1);
     }
 
-    void release() {
-        changeHolds(-1);
+    void endAppendOnly() {
+        addAppendOnlyRequests(-1);
     }
 
-    private void changeHolds(int delta) {
+    private void addAppendOnlyRequests(int delta) {
         write(true, () -> {
-            holds += delta;
-            store.setReuseSpace(holds == 0);
+            appendOnlyRequests += delta;
+            store.setReuseSpace(appendOnlyRequests == 0);
             return null;
         });
     }
@@ -202,10 +202,10 @@ final class StoreFile implements AutoCloseable {
     }
 
     private void commit() {
-        if (disk.written() - rewrittenAt >= REWRITE_EVERY) {
-            rewrittenAt = disk.written();
+        if (fileStore.bytesWritten() - bytesWrittenAtLastCompaction >= BYTES_BETWEEN_COMPACTIONS) {
+            bytesWrittenAtLastCompaction = fileStore.bytesWritten();
             // A target fill rate of 100 % makes H2 merge small chunks even if they are well filled.
-            store.compact(disk.isFragmented() ? 100 : FILL_PERCENT, REWRITE_BYTES);
+            store.compact(fileStore.isFragmented() ? 100 : TARGET_FILL_PERCENT, BYTES_PER_COMPACTION);
         }
         store.commit();
         store.sync();
@@ -214,7 +214,7 @@ final class StoreFile implements AutoCloseable {
     private void commitLoop(StoreOptions options) {
         while (!closed) {
             try {
-                Thread.sleep(options.commitEvery());
+                Thread.sleep(options.commitInterval());
                 writeLock.lock();
                 try {
                     if (closed) {

@@ -28,7 +28,7 @@ final class StoreIndex extends Index<Long> {
 
     StoreIndex(StoreFile file, String mapName, String name, List<IndexKey> keys, boolean unique, boolean sparse) {
         super(name, keys, sparse);
-        this.entries = file.index(mapName);
+        this.entries = file.openIndexMap(mapName);
         this.metadata = file.metadata();
         this.mapName = mapName;
         this.unique = unique;
@@ -42,7 +42,7 @@ final class StoreIndex extends Index<Long> {
         return keys();
     }
 
-    boolean skipsMissing() {
+    boolean isSparseIndex() {
         return isSparse();
     }
 
@@ -102,7 +102,7 @@ final class StoreIndex extends Index<Long> {
 
     @Override
     public void add(Document document, Long position, MongoCollection<Long> collection) {
-        if (omits(document)) {
+        if (shouldOmit(document)) {
             return;
         }
         Set<KeyValue> values = getKeyValues(document);
@@ -125,13 +125,13 @@ final class StoreIndex extends Index<Long> {
      * parallel arrays) fails before anything is stored.
      */
     private void checkUnique(Document document, @Nullable Long ownPosition, MongoCollection<Long> collection) {
-        if (omits(document)) {
+        if (shouldOmit(document)) {
             return;
         }
         for (KeyValue value : getKeyValues(document)) {
-            byte[] entry = keyOf(value, 0);
-            Long existing = unique ? entries.get(entry) : null;
-            if (existing != null && !existing.equals(ownPosition)) {
+            byte[] key = keyOf(value, 0);
+            Long existingPosition = unique ? entries.get(key) : null;
+            if (existingPosition != null && !existingPosition.equals(ownPosition)) {
                 throw new DuplicateKeyError(this, collection, getKeys(), value);
             }
         }
@@ -152,7 +152,7 @@ final class StoreIndex extends Index<Long> {
     }
 
     void remove(Document document, long position) {
-        if (!omits(document)) {
+        if (!shouldOmit(document)) {
             getKeyValues(document).forEach(value -> entries.remove(keyOf(value, position)));
         }
     }
@@ -160,7 +160,7 @@ final class StoreIndex extends Index<Long> {
     /** Returns the position stored for the document's key, or null if there is none or the index is not unique. */
     @Override
     public @Nullable Long getPosition(Document document) {
-        if (!unique || omits(document)) {
+        if (!unique || shouldOmit(document)) {
             return null;
         }
         for (KeyValue value : getKeyValues(document)) {
@@ -180,7 +180,7 @@ final class StoreIndex extends Index<Long> {
     }
 
     /** Returns whether this index is sparse and the document has none of its fields. */
-    private boolean omits(Document document) {
+    private boolean shouldOmit(Document document) {
         return isSparse()
                 && keys().stream()
                         .allMatch(key -> Utils.getSubdocumentValueCollectionAware(document, key) instanceof Missing);

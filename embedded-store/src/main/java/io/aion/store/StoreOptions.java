@@ -7,22 +7,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of the embedded store.
  *
- * @param bind address to listen on; loopback by default, because there is no authentication
+ * @param bindAddress address to listen on; loopback by default, because there is no authentication
  * @param port port to listen on; 0 chooses a free one
- * @param data folder of the data file; {@code null} keeps everything in memory, for tests
+ * @param dataFolder folder of the data file; {@code null} keeps everything in memory, for tests
  * @param readyFile file to which the port is written once the store is listening; {@code null} for none
  * @param cacheMegabytes size of the page cache, 1 to 1024. 16 MB hold the active pages and the upper index levels for a
  *     million kanban
- * @param commitEvery the commit interval. A crash loses at most this period of writes without {@code j: true}. The
+ * @param commitInterval the commit interval. A crash loses at most this period of writes without {@code j: true}. The
  *     default is 500 ms, because each commit rewrites a path of pages in every changed map
  */
 public record StoreOptions(
-        String bind,
+        String bindAddress,
         int port,
-        @Nullable Path data,
+        @Nullable Path dataFolder,
         @Nullable Path readyFile,
         int cacheMegabytes,
-        Duration commitEvery) {
+        Duration commitInterval) {
 
     static final String USAGE = """
             usage: java -jar embedded-store.jar [--port N] [--bind ADDRESS] [--data DIR] [--ready-file FILE] [--cache MB]
@@ -39,8 +39,8 @@ public record StoreOptions(
         if (cacheMegabytes < 1 || cacheMegabytes > 1024) {
             throw new IllegalArgumentException("--cache must be 1 to 1024 (MB), not " + cacheMegabytes);
         }
-        if (commitEvery.toMillis() < 10 || commitEvery.toMillis() > 1000) {
-            throw new IllegalArgumentException("commits must be 10 ms to 1 s apart, not " + commitEvery);
+        if (commitInterval.toMillis() < 10 || commitInterval.toMillis() > 1000) {
+            throw new IllegalArgumentException("commits must be 10 ms to 1 s apart, not " + commitInterval);
         }
     }
 
@@ -50,13 +50,13 @@ public record StoreOptions(
     }
 
     /** Returns options for a store in the folder, on a free loopback port. */
-    public static StoreOptions in(Path folder) {
+    public static StoreOptions inFolder(Path folder) {
         return new StoreOptions("127.0.0.1", 0, folder, null, 16, Duration.ofMillis(500));
     }
 
     /** Returns a copy with another port. */
-    public StoreOptions onPort(int newPort) {
-        return new StoreOptions(bind, newPort, data, readyFile, cacheMegabytes, commitEvery);
+    public StoreOptions withPort(int newPort) {
+        return new StoreOptions(bindAddress, newPort, dataFolder, readyFile, cacheMegabytes, commitInterval);
     }
 
     /**
@@ -65,11 +65,11 @@ public record StoreOptions(
      * @throws IllegalArgumentException if a flag is invalid
      */
     static StoreOptions parse(String... arguments) {
-        String bind = "127.0.0.1";
+        String bindAddress = "127.0.0.1";
         int port = 27_017;
-        Path data = Path.of("data");
-        @Nullable Path ready = null;
-        int cache = 16;
+        Path dataFolder = Path.of("data");
+        @Nullable Path readyFile = null;
+        int cacheMegabytes = 16;
         for (int i = 0; i < arguments.length; i += 2) {
             String flag = arguments[i];
             if (i + 1 == arguments.length) {
@@ -77,18 +77,18 @@ public record StoreOptions(
             }
             String value = arguments[i + 1];
             switch (flag) {
-                case "--port" -> port = number(flag, value);
-                case "--bind" -> bind = value;
-                case "--data" -> data = Path.of(value);
-                case "--ready-file" -> ready = Path.of(value);
-                case "--cache" -> cache = number(flag, value);
+                case "--port" -> port = parseInt(flag, value);
+                case "--bind" -> bindAddress = value;
+                case "--data" -> dataFolder = Path.of(value);
+                case "--ready-file" -> readyFile = Path.of(value);
+                case "--cache" -> cacheMegabytes = parseInt(flag, value);
                 default -> throw new IllegalArgumentException("unknown flag " + flag + "\n" + USAGE);
             }
         }
-        return new StoreOptions(bind, port, data, ready, cache, Duration.ofMillis(500));
+        return new StoreOptions(bindAddress, port, dataFolder, readyFile, cacheMegabytes, Duration.ofMillis(500));
     }
 
-    private static int number(String flag, String value) {
+    private static int parseInt(String flag, String value) {
         try {
             return Integer.parseInt(value);
         } catch (NumberFormatException e) {

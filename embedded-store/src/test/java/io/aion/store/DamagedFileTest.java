@@ -36,7 +36,7 @@ class DamagedFileTest {
         for (byte[] damaged :
                 List.of(new byte[20_000], "no data at all".repeat(1_000).getBytes(UTF_8), cutOff)) {
             Files.write(file(), damaged);
-            assertBeginsEmpty(EmbeddedStore.open(StoreOptions.in(folder)));
+            assertBeginsEmpty(EmbeddedStore.open(StoreOptions.inFolder(folder)));
             assertThat(aside()).hasBinaryContent(damaged);
         }
     }
@@ -49,13 +49,13 @@ class DamagedFileTest {
         Arrays.fill(bytes, bytes.length / 2, bytes.length / 2 + 100_000, (byte) 0);
         Files.write(file(), bytes);
         Throwable failure;
-        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder));
+        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder));
                 MongoClient client = MongoClients.create(store.url())) {
             assertThatThrownBy(() -> kanban(client).find().into(new ArrayList<>()))
                     .isInstanceOf(MongoException.class);
             failure = store.awaitFailure();
         }
-        assertBeginsEmpty(EmbeddedStore.reopen(StoreOptions.in(folder), failure));
+        assertBeginsEmpty(EmbeddedStore.reopen(StoreOptions.inFolder(folder), failure));
         assertThat(aside()).exists();
     }
 
@@ -63,7 +63,7 @@ class DamagedFileTest {
     void aFileThatReadsWholeStaysWhateverTheFailureSaid() throws Exception {
         fill();
         Throwable once = DataUtils.newMVStoreException(DataUtils.ERROR_FILE_CORRUPT, "once");
-        assertHasAll(EmbeddedStore.reopen(StoreOptions.in(folder), once));
+        assertHasAll(EmbeddedStore.reopen(StoreOptions.inFolder(folder), once));
         assertThat(aside()).doesNotExist();
     }
 
@@ -71,15 +71,15 @@ class DamagedFileTest {
     void aCopyOfTheStoppedStoreReplacesADamagedFile() throws IOException {
         byte[] backup = fill();
         Files.write(file(), new byte[20_000]);
-        assertBeginsEmpty(EmbeddedStore.open(StoreOptions.in(folder)));
+        assertBeginsEmpty(EmbeddedStore.open(StoreOptions.inFolder(folder)));
         Files.write(file(), backup);
-        assertHasAll(EmbeddedStore.open(StoreOptions.in(folder)));
+        assertHasAll(EmbeddedStore.open(StoreOptions.inFolder(folder)));
     }
 
     /** Returns the file of the stopped store. */
     private byte[] fill() throws IOException {
         Random random = new Random(1);
-        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder));
+        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder));
                 MongoClient client = MongoClients.create(store.url())) {
             kanban(client).createIndex(Indexes.ascending("flow"));
             kanban(client)

@@ -176,7 +176,7 @@ class DurabilityTest {
         } finally {
             process.destroyForcibly().waitFor();
         }
-        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder.resolve("data")));
+        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder.resolve("data")));
                 MongoClient client = MongoClients.create(store.url())) {
             assertThat(client.getDatabase("d").getCollection("c").countDocuments())
                     .isEqualTo(1);
@@ -185,9 +185,9 @@ class DurabilityTest {
 
     private int documentsInCopyOf(Path file) throws IOException {
         Path data = Files.createTempDirectory(folder, "copy");
-        Files.copy(file, data.resolve(StoreFile.NAME));
-        try (StoreFile copy = StoreFile.open(StoreOptions.in(data), _ -> {})) {
-            return copy.documents(StoreDatabase.DOCUMENTS + "d.c").size();
+        Files.copy(file, data.resolve(StoreFile.FILE_NAME));
+        try (StoreFile copy = StoreFile.open(StoreOptions.inFolder(data), _ -> {})) {
+            return copy.openDocumentMap(FileBackedDatabase.DOCUMENTS_PREFIX + "d.c").size();
         }
     }
 
@@ -195,7 +195,7 @@ class DurabilityTest {
     void largeDocumentsAreWrittenOnceAndCountedRightOverARestart() {
         Random random = new Random(1);
         for (int start = 1; start <= 2; start++) {
-            try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder));
+            try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder));
                     MongoClient client = MongoClients.create(store.url())) {
                 MongoCollection<Document> large =
                         client.getDatabase("log").getCollection("large").withWriteConcern(WriteConcern.JOURNALED);
@@ -213,8 +213,8 @@ class DurabilityTest {
 
     @Test
     void aSecondStoreOnTheSameDataIsRefusedWithTheReason() {
-        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder))) {
-            assertThatThrownBy(() -> EmbeddedStore.open(StoreOptions.in(folder)))
+        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder))) {
+            assertThatThrownBy(() -> EmbeddedStore.open(StoreOptions.inFolder(folder)))
                     .isInstanceOf(StoreUnavailableException.class)
                     .hasMessageContaining(folder.toString())
                     .hasMessageContaining("another store");
@@ -225,7 +225,7 @@ class DurabilityTest {
     @Test
     void theFileStaysInBoundsWhileDocumentsComeAndGo() throws Exception {
         long written = 0;
-        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder));
+        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder));
                 MongoClient client = MongoClients.create(store.url())) {
             MongoCollection<Document> collection =
                     client.getDatabase("d").getCollection("c").withWriteConcern(WriteConcern.JOURNALED);

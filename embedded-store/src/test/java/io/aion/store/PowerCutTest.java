@@ -1,6 +1,6 @@
 package io.aion.store;
 
-import static io.aion.store.OrderedFileStore.BLOCK;
+import static io.aion.store.OrderedFileStore.BLOCK_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.testing.Seeds;
@@ -58,14 +58,14 @@ class PowerCutTest {
             @Override
             public void sync() {
                 try {
-                    snapshots.add(new Snapshot(Files.readAllBytes(data.resolve(StoreFile.NAME)), acknowledged));
+                    snapshots.add(new Snapshot(Files.readAllBytes(data.resolve(StoreFile.FILE_NAME)), acknowledged));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
             }
         };
-        try (StoreFile file = StoreFile.open(StoreOptions.in(data), disk, _ -> {})) {
-            MVMap<Long, byte[]> documents = file.documents("d");
+        try (StoreFile file = StoreFile.open(StoreOptions.inFolder(data), disk, _ -> {})) {
+            MVMap<Long, byte[]> documents = file.openDocumentMap("d");
             while (acknowledged < ROUNDS) {
                 byte[] bytes = new byte[random.nextInt(30_000)];
                 random.nextBytes(bytes);
@@ -83,9 +83,9 @@ class PowerCutTest {
     private static byte[] cut(byte[] synced, byte[] written, Random random) {
         byte[] disk = Arrays.copyOf(synced, Math.max(synced.length, written.length));
         int oneIn = random.nextBoolean() ? 2 : 8;
-        for (int at = 0; at < written.length; at += BLOCK) {
+        for (int at = 0; at < written.length; at += BLOCK_BYTES) {
             if (random.nextInt(oneIn) > 0) {
-                System.arraycopy(written, at, disk, at, BLOCK);
+                System.arraycopy(written, at, disk, at, BLOCK_BYTES);
             }
         }
         return disk;
@@ -93,13 +93,13 @@ class PowerCutTest {
 
     private void check(byte[] disk, long atLeast) throws IOException {
         Path data = Files.createDirectories(folder.resolve("after the cut"));
-        Files.write(data.resolve(StoreFile.NAME), disk);
+        Files.write(data.resolve(StoreFile.FILE_NAME), disk);
         OrderedFileStore unsynced = new OrderedFileStore(1) {
             @Override
             public void sync() {}
         };
-        try (StoreFile file = StoreFile.open(StoreOptions.in(data), unsynced, _ -> {})) {
-            MVMap<Long, byte[]> documents = file.documents("d");
+        try (StoreFile file = StoreFile.open(StoreOptions.inFolder(data), unsynced, _ -> {})) {
+            MVMap<Long, byte[]> documents = file.openDocumentMap("d");
             long end = documents.isEmpty() ? 0 : documents.lastKey() + 1;
             assertThat(end).isBetween(atLeast, atLeast + 1);
             assertThat(List.copyOf(documents.keySet()))

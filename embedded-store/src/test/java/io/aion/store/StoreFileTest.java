@@ -41,21 +41,21 @@ class StoreFileTest {
     void aSlowCopyOfAHeldFileIsWhole() throws IOException {
         Path copy = Files.createDirectory(folder.resolve("copy"));
         try (StoreFile file = open();
-                InputStream in = Files.newInputStream(folder.resolve(StoreFile.NAME));
-                OutputStream out = Files.newOutputStream(copy.resolve(StoreFile.NAME))) {
-            MVMap<Long, byte[]> documents = file.documents("d");
+                InputStream in = Files.newInputStream(folder.resolve(StoreFile.FILE_NAME));
+                OutputStream out = Files.newOutputStream(copy.resolve(StoreFile.FILE_NAME))) {
+            MVMap<Long, byte[]> documents = file.openDocumentMap("d");
             Random random = new Random(1);
             LongStream.range(0, 50).forEach(round -> replaceOne(file, documents, random, round));
-            file.hold();
+            file.beginAppendOnly();
             for (long round = 50; round < 150; round++) {
                 out.write(in.readNBytes(BYTES / 4));
                 replaceOne(file, documents, random, round);
             }
             in.transferTo(out);
         }
-        try (StoreFile file = StoreFile.open(StoreOptions.in(copy), failure::set)) {
-            assertThat(file.documents("d").lastKey()).isGreaterThanOrEqualTo(49);
-            assertThat(file.documents("d").values()).hasSize(KEPT).allMatch(bytes -> bytes.length == BYTES);
+        try (StoreFile file = StoreFile.open(StoreOptions.inFolder(copy), failure::set)) {
+            assertThat(file.openDocumentMap("d").lastKey()).isGreaterThanOrEqualTo(49);
+            assertThat(file.openDocumentMap("d").values()).hasSize(KEPT).allMatch(bytes -> bytes.length == BYTES);
         }
     }
 
@@ -63,7 +63,7 @@ class StoreFileTest {
     void theFileStaysInBoundsWhenTheClockWasSetBack() {
         haveDataFromYearsAhead();
         try (StoreFile file = open()) {
-            MVMap<Long, byte[]> documents = file.documents("d");
+            MVMap<Long, byte[]> documents = file.openDocumentMap("d");
             Random random = new Random(1);
             for (long round = 0; round < 300; round++) {
                 replaceOne(file, documents, random, round);
@@ -77,9 +77,9 @@ class StoreFileTest {
         byte[] bytes = new byte[BYTES];
         new Random(1).nextBytes(bytes);
         for (int round = 0; round < 5; round++) {
-            StoreOptions options = StoreOptions.in(folder.resolve("round-" + round));
+            StoreOptions options = StoreOptions.inFolder(folder.resolve("round-" + round));
             try (StoreFile file = StoreFile.open(options, failure::set)) {
-                MVMap<Long, byte[]> documents = file.documents("d");
+                MVMap<Long, byte[]> documents = file.openDocumentMap("d");
                 file.write(false, () -> {
                     LongStream.range(0, 50).forEach(id -> documents.put(id, bytes));
                     return null;
@@ -89,7 +89,7 @@ class StoreFileTest {
                 }
             }
             try (StoreFile file = StoreFile.open(options, failure::set)) {
-                assertThat(file.documents("d").size()).isEqualTo(50);
+                assertThat(file.openDocumentMap("d").size()).isEqualTo(50);
             }
         }
     }
@@ -109,7 +109,7 @@ class StoreFileTest {
                 }
             }
         };
-        try (StoreFile file = StoreFile.open(StoreOptions.in(folder), disk, failure::set)) {
+        try (StoreFile file = StoreFile.open(StoreOptions.inFolder(folder), disk, failure::set)) {
             // One write, so that the store's own commits do not come between the steps.
             file.write(true, () -> {
                 Thread.startVirtualThread(() -> {
@@ -120,11 +120,11 @@ class StoreFileTest {
                     read.complete(null);
                 });
                 reading.join();
-                return file.documents("d").put(1L, new byte[] {7});
+                return file.openDocumentMap("d").put(1L, new byte[] {7});
             });
         }
         try (StoreFile file = open()) {
-            assertThat(file.documents("d").get(1L)).containsExactly(7);
+            assertThat(file.openDocumentMap("d").get(1L)).containsExactly(7);
         }
     }
 
@@ -138,8 +138,8 @@ class StoreFileTest {
                 syncs.incrementAndGet();
             }
         };
-        try (StoreFile file = StoreFile.open(StoreOptions.in(folder), disk, failure::set)) {
-            MVMap<Long, byte[]> documents = file.documents("d");
+        try (StoreFile file = StoreFile.open(StoreOptions.inFolder(folder), disk, failure::set)) {
+            MVMap<Long, byte[]> documents = file.openDocumentMap("d");
             Random random = new Random(1);
             for (long id = 0; id < 3_000; id++) {
                 byte[] bytes = new byte[10_000];
@@ -160,8 +160,8 @@ class StoreFileTest {
             @Override
             public void sync() {}
         };
-        try (StoreFile file = StoreFile.open(StoreOptions.in(folder), disk, failure::set)) {
-            MVMap<Long, byte[]> documents = file.documents("d");
+        try (StoreFile file = StoreFile.open(StoreOptions.inFolder(folder), disk, failure::set)) {
+            MVMap<Long, byte[]> documents = file.openDocumentMap("d");
             Random random = new Random(1);
             for (long id = 0; id < 2_000; id++) {
                 byte[] bytes = new byte[20_000];
@@ -176,7 +176,7 @@ class StoreFileTest {
             disk.populateInfo(facts::put);
             assertThat(facts.get("info.CHUNK_COUNT")).asInt().isLessThan(800);
             // A commit of one document takes up to 8 blocks.
-            assertThat(disk.written()).isLessThan(2 * 2_000L * 8 * OrderedFileStore.BLOCK);
+            assertThat(disk.bytesWritten()).isLessThan(2 * 2_000L * 8 * OrderedFileStore.BLOCK_BYTES);
         }
     }
 
@@ -212,6 +212,6 @@ class StoreFileTest {
     }
 
     private StoreFile open() {
-        return StoreFile.open(StoreOptions.in(folder), failure::set);
+        return StoreFile.open(StoreOptions.inFolder(folder), failure::set);
     }
 }

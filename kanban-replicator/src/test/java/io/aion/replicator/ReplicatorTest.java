@@ -48,7 +48,7 @@ class ReplicatorTest {
     @BeforeEach
     void open() throws IOException {
         host = TestBroker.get().newVirtualHost();
-        embedded = EmbeddedStore.open(StoreOptions.in(folder).onPort(FreePorts.next()));
+        embedded = EmbeddedStore.open(StoreOptions.inFolder(folder).withPort(FreePorts.next()));
         stream = new LogStream(host);
         url = Stores.newDatabase(embedded.url());
     }
@@ -237,7 +237,7 @@ class ReplicatorTest {
             // More than wait in memory.
             stream.publish(100, 2_100);
             await().atMost(LIMIT).until(() -> running.replicator().state() instanceof LogState.Waiting);
-            embedded = EmbeddedStore.open(StoreOptions.in(folder).onPort(port));
+            embedded = EmbeddedStore.open(StoreOptions.inFolder(folder).withPort(port));
             await().atMost(LIMIT).until(() -> running.replicator().state() instanceof LogState.Reading);
             awaitStored(running, 2_100);
             assertAll(running, 2_100);

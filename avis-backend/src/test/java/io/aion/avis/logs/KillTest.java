@@ -97,7 +97,7 @@ class KillTest {
 
     private Set<String> stored() {
         Set<String> lines = new HashSet<>();
-        try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.in(folder));
+        try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inFolder(folder));
                 Logs logs = new Logs(database, "logs")) {
             logs.writer.indexLoaded().join();
             logs.index
@@ -111,7 +111,7 @@ class KillTest {
     /** The process that is killed. */
     static final class Victim {
         public static void main(String[] args) throws IOException {
-            EmbeddedStore database = EmbeddedStore.open(StoreOptions.in(Path.of(args[0])));
+            EmbeddedStore database = EmbeddedStore.open(StoreOptions.inFolder(Path.of(args[0])));
             Logs logs = new Logs(database, "logs");
             ForwardServer server = new ForwardServer(
                     new ForwardSettings("127.0.0.1", 0, 4, "", Map.of(), Optional.empty()),

@@ -26,7 +26,7 @@ class StoreAwayTest {
 
     @Test
     void nothingIsAcknowledgedWhileTheStoreIsAwayAndAllIsThereAfterwards() throws Exception {
-        StoreOptions options = StoreOptions.in(folder).onPort(FreePorts.next());
+        StoreOptions options = StoreOptions.inFolder(folder).withPort(FreePorts.next());
         EmbeddedStore first = EmbeddedStore.open(options);
         try (Logs logs = new Logs(first, "away")) {
             logs.writer.write(lines(0)).get(30, TimeUnit.SECONDS);

@@ -23,7 +23,7 @@ class WrongClockTest {
     void aClockThatJumpsAYearAheadRemovesNoLineAlsoAfterAnotherStart(@TempDir Path folder) throws Exception {
         Clock clock = Clock.systemUTC();
         Clock ahead = Clock.offset(clock, Duration.ofDays(365));
-        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder))) {
+        try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder))) {
             assertThat(services(store, clock, "before")).containsExactly("before");
             assertThat(services(store, ahead, "jumped")).containsExactlyInAnyOrder("before", "jumped");
             assertThat(services(store, ahead, "restarted")).containsExactlyInAnyOrder("before", "jumped", "restarted");

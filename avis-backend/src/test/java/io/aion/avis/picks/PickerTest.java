@@ -82,7 +82,7 @@ class PickerTest {
 
     @Test
     void whatMongoDbWithholdsIsReadLater() throws Exception {
-        StoreOptions options = StoreOptions.in(folder).onPort(FreePorts.next());
+        StoreOptions options = StoreOptions.inFolder(folder).withPort(FreePorts.next());
         EmbeddedStore first = EmbeddedStore.open(options);
         try (Scene scene = new Scene(first, "withheld", Duration.ofSeconds(2)).started()) {
             scene.say("ERROR no camera");

@@ -58,7 +58,7 @@ class ReleasedStateTest {
     @Test
     void linesAndPicksAreThere() throws Exception {
         BlockIndex index = new BlockIndex();
-        try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.in(taken.resolve("state/store")));
+        try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.inFolder(taken.resolve("state/store")));
                 LogStore logs = new LogStore(StoreDatabase.connect(server.url() + "/aion", Duration.ofSeconds(30)));
                 LogWriter writer = new LogWriter(
                         logs, index, new LogRetention(Duration.ofDays(1).toMillis(), 1 << 20), then, _ -> {})) {

@@ -39,7 +39,7 @@ class ReleasedLogsTest {
         assertThat(tar.waitFor()).isZero();
         JsonNode answers = JSON.readTree(Files.readString(taken.resolve("answers.json")));
         JsonNode then = answers.path("/api/kanban?limit=500").path("kanban");
-        try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.in(taken.resolve("state/store")));
+        try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inFolder(taken.resolve("state/store")));
                 KanbanStore store = Stores.open(embedded.url() + "/aion")) {
             store.prepare();
             KanbanLog log = new KanbanLog(store, Clock.systemUTC());

@@ -14,51 +14,51 @@ import org.jspecify.annotations.Nullable;
  * Extracts the field conditions of a query that an index can use. The conditions only narrow the search: each candidate
  * document is later matched against the full query.
  */
-final class Conditions {
+final class IndexConditions {
 
     /** The values of the equality and {@code $in} conditions, by field. */
-    private final Map<String, List<@Nullable Object>> oneOf = new HashMap<>();
+    private final Map<String, List<@Nullable Object>> allowedValues = new HashMap<>();
     /** The lower bounds, by field. Lower and upper bounds are inclusive, and match only values of the bound's type. */
-    private final Map<String, Object> low = new HashMap<>();
+    private final Map<String, Object> lowerBounds = new HashMap<>();
 
-    private final Map<String, Object> high = new HashMap<>();
+    private final Map<String, Object> upperBounds = new HashMap<>();
 
-    static Conditions of(Document query) {
-        Conditions conditions = new Conditions();
-        conditions.read(query);
+    static IndexConditions of(Document query) {
+        IndexConditions conditions = new IndexConditions();
+        conditions.addQuery(query);
         return conditions;
     }
 
     @Nullable
-    List<@Nullable Object> oneOf(String field) {
-        return oneOf.get(field);
+    List<@Nullable Object> allowedValues(String field) {
+        return allowedValues.get(field);
     }
 
     @Nullable
-    Object low(String field) {
-        return low.get(field);
+    Object lowerBound(String field) {
+        return lowerBounds.get(field);
     }
 
     @Nullable
-    Object high(String field) {
-        return high.get(field);
+    Object upperBound(String field) {
+        return upperBounds.get(field);
     }
 
-    private void read(Document query) {
+    private void addQuery(Document query) {
         query.forEach((field, value) -> {
-            if (field.equals("$and") && value instanceof Collection<?> parts) {
-                parts.forEach(part -> {
-                    if (part instanceof Document document) {
-                        read(document);
+            if (field.equals("$and") && value instanceof Collection<?> clauses) {
+                clauses.forEach(clause -> {
+                    if (clause instanceof Document document) {
+                        addQuery(document);
                     }
                 });
             } else if (!field.startsWith("$")) {
-                readField(field, value);
+                addField(field, value);
             }
         });
     }
 
-    private void readField(String field, @Nullable Object value) {
+    private void addField(String field, @Nullable Object value) {
         if (!(value instanceof Document document) || document.keySet().stream().noneMatch(key -> key.startsWith("$"))) {
             addEquality(field, Collections.singletonList(value));
             return;
@@ -71,8 +71,8 @@ final class Conditions {
                         addEquality(field, values);
                     }
                 }
-                case "$gt", "$gte" -> addBound(low, field, operand);
-                case "$lt", "$lte" -> addBound(high, field, operand);
+                case "$gt", "$gte" -> addBound(lowerBounds, field, operand);
+                case "$lt", "$lte" -> addBound(upperBounds, field, operand);
                 default -> {} // Left to the full match.
             }
         });
@@ -85,11 +85,11 @@ final class Conditions {
                 return;
             }
         }
-        oneOf.putIfAbsent(field, new ArrayList<>(values));
+        allowedValues.putIfAbsent(field, new ArrayList<>(values));
     }
 
     private static void addBound(Map<String, Object> bounds, String field, @Nullable Object value) {
-        if (value != null && KeyBytes.isOrdered(value)) {
+        if (value != null && KeyBytes.supportsRanges(value)) {
             bounds.putIfAbsent(field, value);
         }
     }

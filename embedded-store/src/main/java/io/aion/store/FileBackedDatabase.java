@@ -11,16 +11,16 @@ import de.bwaldvogel.mongo.oplog.Oplog;
 import java.util.List;
 
 /** A MongoDB database that stores each collection and each index in its own map of the data file. */
-final class StoreDatabase extends AbstractSynchronizedMongoDatabase<Long> {
+final class FileBackedDatabase extends AbstractSynchronizedMongoDatabase<Long> {
 
     /** Maps are named {@code documents/<database>.<collection>} and {@code index/<database>.<collection>/<index>}. */
-    static final String DOCUMENTS = "documents/";
+    static final String DOCUMENTS_PREFIX = "documents/";
 
-    static final String INDEX = "index/";
+    static final String INDEX_PREFIX = "index/";
 
     private final StoreFile file;
 
-    StoreDatabase(String databaseName, StoreFile file, CursorRegistry cursors) {
+    FileBackedDatabase(String databaseName, StoreFile file, CursorRegistry cursors) {
         super(databaseName, cursors);
         this.file = file;
         initializeNamespacesAndIndexes();
@@ -30,17 +30,17 @@ final class StoreDatabase extends AbstractSynchronizedMongoDatabase<Long> {
     protected Index<Long> openOrCreateUniqueIndex(
             String collectionName, String indexName, List<IndexKey> keys, boolean sparse) {
         // The argument `true` makes the index unique.
-        return new StoreIndex(file, indexMap(collectionName, indexName), indexName, keys, true, sparse);
+        return new StoreIndex(file, indexMapName(collectionName, indexName), indexName, keys, true, sparse);
     }
 
     @Override
     protected Index<Long> openOrCreateSecondaryIndex(
             String collectionName, String indexName, List<IndexKey> keys, boolean sparse) {
-        return new StoreIndex(file, indexMap(collectionName, indexName), indexName, keys, false, sparse);
+        return new StoreIndex(file, indexMapName(collectionName, indexName), indexName, keys, false, sparse);
     }
 
-    private String indexMap(String collectionName, String indexName) {
-        return INDEX + getFullCollectionNamespace(collectionName) + "/" + indexName;
+    private String indexMapName(String collectionName, String indexName) {
+        return INDEX_PREFIX + getFullCollectionNamespace(collectionName) + "/" + indexName;
     }
 
     @Override
@@ -51,29 +51,29 @@ final class StoreDatabase extends AbstractSynchronizedMongoDatabase<Long> {
                 options,
                 cursorRegistry,
                 file,
-                DOCUMENTS + getFullCollectionNamespace(collectionName));
+                DOCUMENTS_PREFIX + getFullCollectionNamespace(collectionName));
     }
 
     @Override
     protected void dropIndex(MongoCollection<Long> collection, String indexName) {
         super.dropIndex(collection, indexName);
-        file.remove(indexMap(collection.getCollectionName(), indexName));
+        file.removeMap(indexMapName(collection.getCollectionName(), indexName));
     }
 
     @Override
     public void dropCollection(String collectionName, Oplog oplog) {
         super.dropCollection(collectionName, oplog);
-        String map = DOCUMENTS + getFullCollectionNamespace(collectionName);
-        file.remove(map);
-        file.metadata().remove(StoreCollection.sizeKeyOf(map));
+        String mapName = DOCUMENTS_PREFIX + getFullCollectionNamespace(collectionName);
+        file.removeMap(mapName);
+        file.metadata().remove(StoreCollection.sizeKeyOf(mapName));
     }
 
     @Override
     public void drop(Oplog oplog) {
         super.drop(oplog);
         for (String name : file.mapNames()) {
-            if (name.startsWith(DOCUMENTS + databaseName + ".") || name.startsWith(INDEX + databaseName + ".")) {
-                file.remove(name);
+            if (name.startsWith(DOCUMENTS_PREFIX + databaseName + ".") || name.startsWith(INDEX_PREFIX + databaseName + ".")) {
+                file.removeMap(name);
             }
         }
     }
