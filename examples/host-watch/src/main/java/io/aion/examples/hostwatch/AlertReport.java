@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Writes unusual readings to a report file. AION starts this microservice on demand, when an alert is queued. */
 public final class AlertReport {
 
-    private static final Duration IDLE = Duration.ofSeconds(2);
-    private static final long LIMIT_BYTES = 1 << 20;
-    private static final int KEPT = 4;
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(2);
+    private static final long MAX_FILE_BYTES = 1 << 20;
+    private static final int MAX_ROTATED_FILES = 4;
 
     private AlertReport() {}
 
@@ -22,17 +22,17 @@ public final class AlertReport {
     public static void main(String[] args) throws Exception {
         try (MicroserviceClient client = MicroserviceClient.connect()) {
             RotatedFile report =
-                    new RotatedFile(client.environment().dataPath().resolve("report.txt"), LIMIT_BYTES, KEPT);
+                    new RotatedFile(client.environment().dataPath().resolve("report.txt"), MAX_FILE_BYTES, MAX_ROTATED_FILES);
             client.receive(work -> write(report, work));
-            client.awaitIdle(IDLE);
+            client.awaitIdle(IDLE_TIMEOUT);
         }
     }
 
     private static void write(RotatedFile report, Work work) throws IOException {
-        if (work.kanban().metadata().get("unusual") instanceof Map<?, ?> unusual) {
-            for (Map.Entry<?, ?> entry : unusual.entrySet()) {
-                if (entry.getValue() instanceof Map<?, ?> found) {
-                    String line = line(work.trail().sent(), String.valueOf(entry.getKey()), found);
+        if (work.kanban().metadata().get("unusual") instanceof Map<?, ?> unusualMetrics) {
+            for (Map.Entry<?, ?> entry : unusualMetrics.entrySet()) {
+                if (entry.getValue() instanceof Map<?, ?> details) {
+                    String line = formatLine(work.trail().sent(), String.valueOf(entry.getKey()), details);
                     report.append(line);
                     // AION keeps what a microservice prints: `aionctl logs alert-report` shows it.
                     System.out.println(line);
@@ -41,18 +41,18 @@ public final class AlertReport {
         }
     }
 
-    private static String line(long sentMicros, String measure, Map<?, ?> found) {
+    private static String formatLine(long sentMicros, String metric, Map<?, ?> details) {
         return String.format(
                 Locale.ROOT,
                 "%s  %-20s %14.3f  usual %14.3f  %+.1f deviations",
                 Instant.ofEpochMilli(sentMicros / 1000),
-                measure,
-                number(found.get("value")),
-                number(found.get("usual")),
-                number(found.get("deviations")));
+                metric,
+                toDouble(details.get("value")),
+                toDouble(details.get("usual")),
+                toDouble(details.get("deviations")));
     }
 
-    private static double number(@Nullable Object value) {
+    private static double toDouble(@Nullable Object value) {
         return value instanceof Number number ? number.doubleValue() : Double.NaN;
     }
 }

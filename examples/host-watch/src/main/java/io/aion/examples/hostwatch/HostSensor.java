@@ -19,15 +19,15 @@ import java.util.concurrent.TimeUnit;
 public final class HostSensor {
 
     private static final Path PROC = Path.of("/proc");
-    private static final Duration EVERY = Duration.ofMillis(100);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
 
-    private final int number;
-    private Map<String, Double> last;
+    private final int instanceNumber;
+    private Map<String, Double> lastCounters;
     private long lastNanos = System.nanoTime();
 
-    private HostSensor(int number) throws IOException {
-        this.number = number;
-        this.last = read();
+    private HostSensor(int instanceNumber) throws IOException {
+        this.instanceNumber = instanceNumber;
+        this.lastCounters = readCounters();
     }
 
     /** Runs until AION stops the process. */
@@ -36,19 +36,19 @@ public final class HostSensor {
                 var timer = Executors.newSingleThreadScheduledExecutor()) {
             HostSensor sensor = new HostSensor(client.environment().number());
             // Sending blocks during an outage. With a fixed rate, all missed runs would then follow in a burst.
-            var measuring = timer.scheduleWithFixedDelay(
-                    () -> sensor.measure(client), EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
+            var samplingTask = timer.scheduleWithFixedDelay(
+                    () -> sensor.sampleAndSend(client), SAMPLE_INTERVAL.toMillis(), SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             client.await();
-            measuring.cancel(false);
+            samplingTask.cancel(false);
         }
     }
 
-    private void measure(MicroserviceClient client) {
+    private void sampleAndSend(MicroserviceClient client) {
         try {
-            Map<String, Double> now = read();
+            Map<String, Double> counters = readCounters();
             long nanos = System.nanoTime();
-            Map<String, Double> rates = Rates.between(last, now, (nanos - lastNanos) / 1e9);
-            last = now;
+            Map<String, Double> rates = Rates.between(lastCounters, counters, (nanos - lastNanos) / 1e9);
+            lastCounters = counters;
             lastNanos = nanos;
             client.send(Kanban.of(Map.of("rates", rates)).withPriorSuccess(true));
         } catch (IOException e) {
@@ -58,19 +58,19 @@ public final class HostSensor {
         }
     }
 
-    private Map<String, Double> read() throws IOException {
+    private Map<String, Double> readCounters() throws IOException {
         Map<String, Double> counters = new TreeMap<>();
-        if (number == 1) {
-            counters.putAll(ProcFiles.cpu(lines("stat")));
-            counters.putAll(ProcFiles.memory(lines("meminfo")));
+        if (instanceNumber == 1) {
+            counters.putAll(ProcFiles.cpu(readProcFile("stat")));
+            counters.putAll(ProcFiles.memory(readProcFile("meminfo")));
         } else {
-            counters.putAll(ProcFiles.disks(lines("diskstats")));
-            counters.putAll(ProcFiles.network(lines("net/dev")));
+            counters.putAll(ProcFiles.disks(readProcFile("diskstats")));
+            counters.putAll(ProcFiles.network(readProcFile("net/dev")));
         }
         return counters;
     }
 
-    private static List<String> lines(String file) throws IOException {
+    private static List<String> readProcFile(String file) throws IOException {
         return Files.readAllLines(PROC.resolve(file));
     }
 }

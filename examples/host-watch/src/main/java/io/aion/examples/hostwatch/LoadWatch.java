@@ -11,11 +11,11 @@ import java.util.Map;
 public final class LoadWatch {
 
     /** The minimum standard deviation of processor and memory use: one percent. */
-    private static final double SHARE_FLOOR = 0.01;
+    private static final double MIN_FRACTION_DEVIATION = 0.01;
     /** The minimum standard deviation of disk and network traffic: 64 KiB per second. */
-    private static final double BYTES_FLOOR = 65_536;
+    private static final double MIN_BYTES_DEVIATION = 65_536;
 
-    private final Map<String, MetricBaseline> usual = new HashMap<>();
+    private final Map<String, MetricBaseline> baselines = new HashMap<>();
 
     private LoadWatch() {}
 
@@ -31,31 +31,31 @@ public final class LoadWatch {
     private void handle(Work work) throws Exception {
         Kanban kanban = work.kanban();
         work.finish(kanban.withConnectionKey(Kanban.DEFAULT_KEY));
-        Map<String, Object> unusual = unusual(kanban);
-        if (!unusual.isEmpty()) {
-            work.finish(Kanban.of(Map.of("unusual", unusual)).withConnectionKey("alert"));
+        Map<String, Object> unusualMetrics = findUnusualMetrics(kanban);
+        if (!unusualMetrics.isEmpty()) {
+            work.finish(Kanban.of(Map.of("unusual", unusualMetrics)).withConnectionKey("alert"));
         }
     }
 
-    private Map<String, Object> unusual(Kanban kanban) {
-        Map<String, Object> found = new LinkedHashMap<>();
+    private Map<String, Object> findUnusualMetrics(Kanban kanban) {
+        Map<String, Object> unusualMetrics = new LinkedHashMap<>();
         if (kanban.metadata().get("rates") instanceof Map<?, ?> rates) {
             rates.forEach((name, value) -> {
                 if (value instanceof Number number) {
-                    judge(String.valueOf(name), number.doubleValue(), found);
+                    checkMetric(String.valueOf(name), number.doubleValue(), unusualMetrics);
                 }
             });
         }
-        return found;
+        return unusualMetrics;
     }
 
-    private void judge(String name, double value, Map<String, Object> found) {
-        boolean share = name.endsWith(".busy") || name.startsWith("memory.");
-        MetricBaseline of = usual.computeIfAbsent(name, key -> new MetricBaseline(share ? SHARE_FLOOR : BYTES_FLOOR));
-        double before = of.mean();
-        double deviations = of.deviations(value);
+    private void checkMetric(String name, double value, Map<String, Object> unusualMetrics) {
+        boolean isFraction = name.endsWith(".busy") || name.startsWith("memory.");
+        MetricBaseline baseline = baselines.computeIfAbsent(name, key -> new MetricBaseline(isFraction ? MIN_FRACTION_DEVIATION : MIN_BYTES_DEVIATION));
+        double previousMean = baseline.mean();
+        double deviations = baseline.scoreAndLearn(value);
         if (MetricBaseline.isUnusual(deviations)) {
-            found.put(name, Map.of("value", value, "usual", before, "deviations", deviations));
+            unusualMetrics.put(name, Map.of("value", value, "usual", previousMean, "deviations", deviations));
         }
     }
 }

@@ -12,38 +12,38 @@ package io.aion.examples.hostwatch;
 final class MetricBaseline {
 
     /** Gives a half-life of 14 s at ten values per second, so that the baseline follows slow changes. */
-    private static final double WEIGHT = 0.005;
+    private static final double SMOOTHING_FACTOR = 0.005;
     /** The number of warm-up values (5 s), which are never reported as unusual. */
-    private static final int LEARNING = 50;
+    private static final int WARM_UP_COUNT = 50;
     /** The limit in standard deviations. It is wide, because load comes in bursts. */
-    private static final double LIMIT = 6;
+    private static final double MAX_DEVIATIONS = 6;
 
-    private final double floor;
-    private int seen;
+    private final double minDeviation;
+    private int valueCount;
     private double mean;
     private double variance;
 
     /**
      * Creates an empty baseline.
      *
-     * @param floor the minimum standard deviation, so that a tiny change in a flat signal causes no alert
+     * @param minDeviation the minimum standard deviation, so that a tiny change in a flat signal causes no alert
      */
-    MetricBaseline(double floor) {
-        this.floor = floor;
+    MetricBaseline(double minDeviation) {
+        this.minDeviation = minDeviation;
     }
 
     /**
      * Returns how many standard deviations the value lies above the mean, and then adds the value to the baseline.
      * Returns 0 during the warm-up.
      */
-    double deviations(double value) {
-        double deviation = seen < LEARNING ? 0 : (value - mean) / Math.max(floor, Math.sqrt(variance));
+    double scoreAndLearn(double value) {
+        double deviations = valueCount < WARM_UP_COUNT ? 0 : (value - mean) / Math.max(minDeviation, Math.sqrt(variance));
         learn(value);
-        return deviation;
+        return deviations;
     }
 
     static boolean isUnusual(double deviations) {
-        return Math.abs(deviations) > LIMIT;
+        return Math.abs(deviations) > MAX_DEVIATIONS;
     }
 
     double mean() {
@@ -51,9 +51,9 @@ final class MetricBaseline {
     }
 
     private void learn(double value) {
-        seen++;
+        valueCount++;
         // Start with a plain mean. Otherwise the first value would dominate for a long time.
-        double weight = Math.max(WEIGHT, 1.0 / seen);
+        double weight = Math.max(SMOOTHING_FACTOR, 1.0 / valueCount);
         double difference = value - mean;
         double step = weight * difference;
         mean += step;

@@ -18,16 +18,16 @@ final class ProcFiles {
         Map<String, Double> ticks = new LinkedHashMap<>();
         for (String line : stat) {
             if (line.startsWith("cpu")) {
-                String[] field = line.split("\\s+");
+                String[] fields = line.split("\\s+");
                 double total = 0;
                 // The last two fields (guest, guest_nice) are already counted in user and nice.
-                for (int i = 1; i < Math.min(field.length, 9); i++) {
-                    total += Double.parseDouble(field[i]);
+                for (int i = 1; i < Math.min(fields.length, 9); i++) {
+                    total += Double.parseDouble(fields[i]);
                 }
                 // Fields 4 and 5 are idle and iowait.
-                double idle = Double.parseDouble(field[4]) + Double.parseDouble(field[5]);
-                ticks.put(field[0] + ".busy", total - idle);
-                ticks.put(field[0] + ".total", total);
+                double idle = Double.parseDouble(fields[4]) + Double.parseDouble(fields[5]);
+                ticks.put(fields[0] + ".busy", total - idle);
+                ticks.put(fields[0] + ".total", total);
             }
         }
         return ticks;
@@ -37,9 +37,9 @@ final class ProcFiles {
     static Map<String, Double> memory(List<String> meminfo) {
         Map<String, Double> kibibytes = new LinkedHashMap<>();
         for (String line : meminfo) {
-            String[] field = line.split("[:\\s]+");
-            if (field.length >= 2) {
-                kibibytes.put(field[0], Double.parseDouble(field[1]));
+            String[] fields = line.split("[:\\s]+");
+            if (fields.length >= 2) {
+                kibibytes.put(fields[0], Double.parseDouble(fields[1]));
             }
         }
         double total = kibibytes.getOrDefault("MemTotal", 1.0);
@@ -54,10 +54,10 @@ final class ProcFiles {
     static Map<String, Double> disks(List<String> diskstats) {
         Map<String, Double> bytes = new LinkedHashMap<>();
         for (String line : diskstats) {
-            String[] field = line.strip().split("\\s+");
-            if (field.length >= 10 && !isNoise(field[2])) {
-                bytes.put("disk." + field[2] + ".read", Double.parseDouble(field[5]) * SECTOR_BYTES);
-                bytes.put("disk." + field[2] + ".written", Double.parseDouble(field[9]) * SECTOR_BYTES);
+            String[] fields = line.strip().split("\\s+");
+            if (fields.length >= 10 && !isLoopOrRamDisk(fields[2])) {
+                bytes.put("disk." + fields[2] + ".read", Double.parseDouble(fields[5]) * SECTOR_BYTES);
+                bytes.put("disk." + fields[2] + ".written", Double.parseDouble(fields[9]) * SECTOR_BYTES);
             }
         }
         return bytes;
@@ -70,16 +70,16 @@ final class ProcFiles {
             int colon = line.indexOf(':');
             if (colon > 0) {
                 String name = line.substring(0, colon).strip();
-                List<String> field = new ArrayList<>(
+                List<String> fields = new ArrayList<>(
                         List.of(line.substring(colon + 1).strip().split("\\s+")));
-                bytes.put("net." + name + ".in", Double.parseDouble(field.get(0)));
-                bytes.put("net." + name + ".out", Double.parseDouble(field.get(8)));
+                bytes.put("net." + name + ".in", Double.parseDouble(fields.get(0)));
+                bytes.put("net." + name + ".out", Double.parseDouble(fields.get(8)));
             }
         }
         return bytes;
     }
 
-    private static boolean isNoise(String device) {
+    private static boolean isLoopOrRamDisk(String device) {
         return device.startsWith("loop") || device.startsWith("ram");
     }
 }

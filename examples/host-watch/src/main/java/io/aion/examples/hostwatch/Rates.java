@@ -16,24 +16,24 @@ final class Rates {
     static Map<String, Double> between(Map<String, Double> before, Map<String, Double> after, double seconds) {
         Map<String, Double> rates = new LinkedHashMap<>();
         after.forEach((name, value) -> {
-            Double last = before.get(name);
+            Double previous = before.get(name);
             if (name.startsWith("memory.")) {
                 rates.put(name, value);
-            } else if (last == null || value < last || name.endsWith(".total")) {
+            } else if (previous == null || value < previous || name.endsWith(".total")) {
                 return;
             } else if (name.endsWith(".busy")) {
-                share(name, last, before, after).ifPresent(rate -> rates.put(name, rate));
+                busyFraction(name, previous, before, after).ifPresent(rate -> rates.put(name, rate));
             } else {
-                rates.put(name, (value - last) / seconds);
+                rates.put(name, (value - previous) / seconds);
             }
         });
         return rates;
     }
 
-    private static OptionalDouble share(
-            String busy, double last, Map<String, Double> before, Map<String, Double> after) {
-        String total = busy.replace(".busy", ".total");
-        double ticks = after.getOrDefault(total, 0.0) - before.getOrDefault(total, 0.0);
-        return ticks <= 0 ? OptionalDouble.empty() : OptionalDouble.of((after.getOrDefault(busy, last) - last) / ticks);
+    private static OptionalDouble busyFraction(
+            String busyKey, double previousBusyTicks, Map<String, Double> before, Map<String, Double> after) {
+        String totalKey = busyKey.replace(".busy", ".total");
+        double elapsedTicks = after.getOrDefault(totalKey, 0.0) - before.getOrDefault(totalKey, 0.0);
+        return elapsedTicks <= 0 ? OptionalDouble.empty() : OptionalDouble.of((after.getOrDefault(busyKey, previousBusyTicks) - previousBusyTicks) / elapsedTicks);
     }
 }

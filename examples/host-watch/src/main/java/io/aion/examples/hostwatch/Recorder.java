@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 /** Appends every kanban as a line of JSON to a file in its data folder. Keeps at most five files of 1 MiB. */
 public final class Recorder {
 
-    private static final long LIMIT_BYTES = 1 << 20;
-    private static final int KEPT = 4;
+    private static final long MAX_FILE_BYTES = 1 << 20;
+    private static final int MAX_ROTATED_FILES = 4;
 
     private Recorder() {}
 
@@ -16,7 +16,7 @@ public final class Recorder {
     public static void main(String[] args) throws Exception {
         try (MicroserviceClient client = MicroserviceClient.connect()) {
             RotatedFile file =
-                    new RotatedFile(client.environment().dataPath().resolve("record.jsonl"), LIMIT_BYTES, KEPT);
+                    new RotatedFile(client.environment().dataPath().resolve("record.jsonl"), MAX_FILE_BYTES, MAX_ROTATED_FILES);
             client.receive(work -> file.append(new String(KanbanCodec.toJson(work.kanban()), StandardCharsets.UTF_8)));
             client.await();
         }

@@ -12,18 +12,18 @@ final class RotatedFile {
 
     private final Path file;
     private final long limitBytes;
-    private final int kept;
+    private final int maxRotatedFiles;
 
     /**
      * Creates the file's folder.
      *
      * @param limitBytes the size at which the file is renamed to {@code <name>.1}
-     * @param kept the number of rotated files to keep
+     * @param maxRotatedFiles the number of rotated files to keep
      */
-    RotatedFile(Path file, long limitBytes, int kept) throws IOException {
+    RotatedFile(Path file, long limitBytes, int maxRotatedFiles) throws IOException {
         this.file = file;
         this.limitBytes = limitBytes;
-        this.kept = kept;
+        this.maxRotatedFiles = maxRotatedFiles;
         Files.createDirectories(file.toAbsolutePath().getParent());
     }
 
@@ -36,15 +36,15 @@ final class RotatedFile {
     }
 
     private void rotate() throws IOException {
-        for (int i = kept - 1; i >= 1; i--) {
-            if (Files.exists(aside(i))) {
-                Files.move(aside(i), aside(i + 1), StandardCopyOption.REPLACE_EXISTING);
+        for (int i = maxRotatedFiles - 1; i >= 1; i--) {
+            if (Files.exists(rotatedPath(i))) {
+                Files.move(rotatedPath(i), rotatedPath(i + 1), StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        Files.move(file, aside(1), StandardCopyOption.REPLACE_EXISTING);
+        Files.move(file, rotatedPath(1), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private Path aside(int generation) {
+    private Path rotatedPath(int generation) {
         return file.resolveSibling(file.getFileName() + "." + generation);
     }
 }

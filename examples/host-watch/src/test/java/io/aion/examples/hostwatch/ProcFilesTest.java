@@ -61,13 +61,13 @@ class ProcFilesTest {
         Seeds.forEach(10, random -> {
             MetricBaseline usual = new MetricBaseline(0.01);
             for (int i = 0; i < 5_000; i++) {
-                double deviations = usual.deviations(0.3 + 0.05 * random.nextDouble());
+                double deviations = usual.scoreAndLearn(0.3 + 0.05 * random.nextDouble());
                 assertThat(MetricBaseline.isUnusual(deviations))
                         .as("value %s", i)
                         .isFalse();
             }
             assertThat(usual.mean()).isCloseTo(0.325, within(0.01));
-            assertThat(MetricBaseline.isUnusual(usual.deviations(1.0))).isTrue();
+            assertThat(MetricBaseline.isUnusual(usual.scoreAndLearn(1.0))).isTrue();
         });
     }
 }
