@@ -1,7 +1,7 @@
 package io.aion.send;
 
 import io.aion.fleet.health.HealthWatch;
-import io.aion.fleet.help.EventPlan;
+import io.aion.fleet.help.EventPlanner;
 import io.aion.fleet.help.EventWriter;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.WorkerHealth;
@@ -20,7 +20,7 @@ import org.springframework.context.event.EventListener;
  * Writes a Kubernetes Event when the service broker is down, because the service broker cannot report that itself.
  * Active only in a pod.
  */
-@ConditionalOnResource(resources = "file:" + EventWriter.ACCOUNT_FOLDER + "/token")
+@ConditionalOnResource(resources = "file:" + EventWriter.SERVICE_ACCOUNT_FOLDER + "/token")
 final class MissingBrokerReporter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingBrokerReporter.class);
@@ -28,7 +28,7 @@ final class MissingBrokerReporter implements AutoCloseable {
 
     private final HealthWatch health;
     private final EventWriter events;
-    private final EventPlan plan = new EventPlan();
+    private final EventPlanner plan = new EventPlanner();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("missing-broker-reporter").factory());
 

@@ -206,8 +206,8 @@ public class SendAnythingConfiguration {
             if (!lifecycle.fault().isEmpty()) {
                 health.withDetail("port", lifecycle.fault());
             }
-            if (!sockets.devices().fault().isEmpty()) {
-                health.withDetail("trust", sockets.devices().fault());
+            if (!sockets.devices().loadError().isEmpty()) {
+                health.withDetail("trust", sockets.devices().loadError());
             }
             if (!original.fault().isEmpty()) {
                 health.withDetail("original-port", original.fault());

@@ -66,7 +66,7 @@ class WorkerLinkConfiguration {
                 settings);
         // While the link is stable, tell the launcher that this version of AION reaches its master. The launcher then
         // does not roll the upgrade back.
-        link.whileStable(new UpgradeFiles(home.root())::markConnected);
+        link.setStableListener(new UpgradeFiles(home.root())::markConnected);
         return link;
     }
 
@@ -109,7 +109,7 @@ class WorkerLinkConfiguration {
     @Bean
     RefusalDelay refusalDelay(TrustedSockets sockets, WorkerLinks workers, SendAnythingProperties properties) {
         return new RefusalDelay(
-                device -> sockets.masterChoice().manager().isPresent() || workers.isConnected(device),
+                device -> sockets.masterChoice().managingMaster().isPresent() || workers.isConnected(device),
                 properties.silence());
     }
 }

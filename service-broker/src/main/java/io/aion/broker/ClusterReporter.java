@@ -6,8 +6,8 @@ import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.Revision;
 import io.aion.fleet.help.AlertNotifications;
 import io.aion.fleet.help.AlertPublisher;
-import io.aion.fleet.help.EventPlan;
-import io.aion.fleet.help.EventPlan.DueEvent;
+import io.aion.fleet.help.EventPlanner;
+import io.aion.fleet.help.EventPlanner.DueEvent;
 import io.aion.fleet.help.EventWriter;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
@@ -66,7 +66,7 @@ final class ClusterReporter implements AutoCloseable {
     private final AlertNotifications notifications;
     private final DesiredFile file;
     private final Leadership leadership;
-    private final EventPlan plan = new EventPlan();
+    private final EventPlanner plan = new EventPlanner();
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("cluster-reporter").factory());

@@ -5,7 +5,7 @@ import io.aion.broker.leadership.Leadership;
 import io.aion.broker.runtime.pods.PublishedPorts;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.ServicesDir;
-import io.aion.fleet.master.FolderApply;
+import io.aion.fleet.master.FolderApplier;
 import io.aion.fleet.programs.DeliveredFiles;
 import io.aion.spring.AionHome;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Import;
  * Kubernetes, this class also exposes the web pages that services.yml defines, through Kubernetes Services.
  */
 @Configuration(proxyBeanMethods = false)
-@Import(FolderApply.class)
+@Import(FolderApplier.class)
 class FolderConfiguration {
 
     @Bean
@@ -40,6 +40,6 @@ class FolderConfiguration {
     @Bean
     PublishedPorts publishedPorts(
             ServicesDir place, DesiredFile file, Leadership leadership, ObjectProvider<KubernetesSupport> kubernetes) {
-        return place.local() ? PublishedPorts.NONE : kubernetes.getObject().publish(file, leadership);
+        return place.runsLocalProcesses() ? PublishedPorts.NONE : kubernetes.getObject().publish(file, leadership);
     }
 }

@@ -109,7 +109,7 @@ class InstanceConfiguration {
                             Bridges.of(rabbit, service, number, all).names());
                     // When the instance's files change, so does this variable. That restarts the instance, which then
                     // reads the new files.
-                    delivered.version(NamedFiles.of(service)).ifPresent(id -> overrides.put("AION_FILES_VERSION", id));
+                    delivered.versionOf(NamedFiles.of(service)).ifPresent(id -> overrides.put("AION_FILES_VERSION", id));
                     return overrides;
                 });
         return switch (properties.runtime()) {
@@ -186,7 +186,7 @@ class InstanceConfiguration {
         // afterwards.
         AtomicReference<Runnable> wake = new AtomicReference<>(() -> {});
         InstanceReconciler reconciler = new InstanceReconciler(
-                () -> file.known() ? Optional.of(file.current()) : Optional.empty(),
+                () -> file.isLoaded() ? Optional.of(file.current()) : Optional.empty(),
                 new DelayingLaunchResolver(
                         launches,
                         NamedQueuesReconciler.own(address),

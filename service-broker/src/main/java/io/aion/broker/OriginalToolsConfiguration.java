@@ -6,7 +6,7 @@ import io.aion.broker.leadership.Leadership;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.master.FleetStore;
 import io.aion.fleet.master.OriginalWorkers;
-import io.aion.fleet.master.ProgramApply;
+import io.aion.fleet.master.ProgramApplier;
 import java.net.InetSocketAddress;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -32,7 +32,7 @@ class OriginalToolsConfiguration {
     AutoCloseable originalServer(
             ServiceBrokerProperties properties,
             DesiredFile file,
-            ProgramApply apply,
+            ProgramApplier apply,
             OriginalWorkers workers,
             ShownInstances instances,
             Leadership leadership) {

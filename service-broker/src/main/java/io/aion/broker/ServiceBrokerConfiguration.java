@@ -42,14 +42,14 @@ import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.desired.ServicesDir;
 import io.aion.fleet.master.FleetStore;
-import io.aion.fleet.master.LogTrials;
-import io.aion.fleet.master.OutsideChanges;
-import io.aion.fleet.master.ProgramApply;
+import io.aion.fleet.master.TrialStarter;
+import io.aion.fleet.master.NonApiChangeAuditor;
+import io.aion.fleet.master.ProgramApplier;
 import io.aion.fleet.master.ProgramSweeper;
 import io.aion.fleet.master.TrialRunner;
 import io.aion.fleet.master.Workers;
 import io.aion.fleet.programs.DeliveredFiles;
-import io.aion.fleet.programs.Programs;
+import io.aion.fleet.programs.ProgramSnapshots;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
@@ -103,7 +103,7 @@ import org.springframework.core.env.Environment;
     DeviceController.class,
     WorkerController.class,
     ProgramController.class,
-    ProgramApply.class,
+    ProgramApplier.class,
     RolloutController.class,
     TrialController.class,
     LeadershipController.class,
@@ -188,7 +188,7 @@ public class ServiceBrokerConfiguration {
 
     @Bean
     FleetStore fleetStore(AionHome home, ServicesDir servicesDir) {
-        return new FleetStore(home.config(), new Programs(home.root(), servicesDir.folder()));
+        return new FleetStore(home.config(), new ProgramSnapshots(home.root(), servicesDir.folder()));
     }
 
     @Bean(initMethod = "start")
@@ -213,7 +213,7 @@ public class ServiceBrokerConfiguration {
         String configMap = properties.servicesConfigMap();
         DesiredFile file = DesiredFile.open(
                 configMap.isEmpty()
-                        ? settings.file()
+                        ? settings.createFolderSource()
                         : new DeliveringSource(
                                 kubernetes.getObject().configMapSource(configMap), place, delivered, fleet),
                 settings,
@@ -224,7 +224,7 @@ public class ServiceBrokerConfiguration {
         // A new services.yml that reroutes messages takes effect only once the queues of the old route are empty.
         topology.watchPendingFile(file, () -> RulesRevision.isInEffect(properties.kanbanUrl(), home));
         file.onChange(topology::setDesired);
-        if (file.known()) {
+        if (file.isLoaded()) {
             topology.setDesired(file.current());
         } else {
             // Until there is a valid services.yml, declare only the objects that AION always needs.
@@ -234,8 +234,8 @@ public class ServiceBrokerConfiguration {
     }
 
     @Bean
-    OutsideChanges outsideChanges(AuditLog log, AionHome home, DesiredFile file) {
-        OutsideChanges changes = new OutsideChanges(log, home);
+    NonApiChangeAuditor outsideChanges(AuditLog log, AionHome home, DesiredFile file) {
+        NonApiChangeAuditor changes = new NonApiChangeAuditor(log, home);
         changes.recordVersion(AionVersion.current());
         changes.watch(file);
         return changes;
@@ -254,7 +254,7 @@ public class ServiceBrokerConfiguration {
     @Bean
     Workers workers(
             DesiredFile file, FleetStore store, TrialRunner trials, ServiceBrokerProperties properties, Clock clock) {
-        return new Workers(file, store, LogTrials.using(trials), properties.rolloutStep(), clock, System::nanoTime);
+        return new Workers(file, store, TrialStarter.using(trials), properties.rolloutStep(), clock, System::nanoTime);
     }
 
     @Bean

@@ -69,9 +69,9 @@ public record Applied(
         after.workerParts().forEach((name, part) -> {
             DevicePart oldPart =
                     before.workerParts().getOrDefault(name, new DevicePart("", ServicesFile.empty(), List.of()));
-            boolean runsAny = !oldPart.file().microservices().isEmpty()
+            boolean hasMicroservices = !oldPart.file().microservices().isEmpty()
                     || !part.file().microservices().isEmpty();
-            if (runsAny && part.errors().isEmpty() && !oldPart.text().equals(part.text())) {
+            if (hasMicroservices && part.errors().isEmpty() && !oldPart.text().equals(part.text())) {
                 List<Change> partChanges = ServicesDiff.between(oldPart.file(), part.file());
                 workers.add(new WorkerChanges(
                         name, partChanges, part.file().microservices().isEmpty()));
@@ -100,18 +100,18 @@ public record Applied(
                 workers,
                 PipelineEntry.of(previous),
                 PipelineEntry.of(next),
-                endsEverything(withRenames, next),
+                removesAllMicroservices(withRenames, next),
                 ServicesDirUse.NONE,
                 List.of());
     }
 
     /** Returns whether no existing microservice remains. A renamed microservice counts as remaining. */
-    static boolean endsEverything(ServicesFile before, ServicesFile after) {
-        Set<String> running = before.microservices().keySet();
-        return !running.isEmpty()
-                && Collections.disjoint(running, after.microservices().keySet())
+    static boolean removesAllMicroservices(ServicesFile before, ServicesFile after) {
+        Set<String> oldNames = before.microservices().keySet();
+        return !oldNames.isEmpty()
+                && Collections.disjoint(oldNames, after.microservices().keySet())
                 && Collections.disjoint(
-                        running, after.withRenamesOf(before).servicesByFormerName().keySet());
+                        oldNames, after.withRenamesOf(before).servicesByFormerName().keySet());
     }
 
     /** Returns a copy with the paths that the file needs in {@code AION_SERVICES_DIR}. */
@@ -120,24 +120,24 @@ public record Applied(
                 changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, use, addresses);
     }
 
-    public Applied withFaults(List<Fault> all) {
+    public Applied withFaults(List<Fault> newFaults) {
         return new Applied(
-                changed, all, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
+                changed, newFaults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
     }
 
-    public Applied withChanges(List<Change> all) {
+    public Applied withChanges(List<Change> newChanges) {
         return new Applied(
-                changed, faults, all, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
+                changed, faults, newChanges, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
     }
 
-    public Applied withAddresses(List<String> lines) {
+    public Applied withAddresses(List<String> newAddresses) {
         return new Applied(
-                changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, lines);
+                changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, newAddresses);
     }
 
     /** Returns whether the file was rejected. */
-    public boolean rejected() {
-        return anyError(faults);
+    public boolean wasRejected() {
+        return containsError(faults);
     }
 
     /** Returns the first error as one line, or an empty string if there are only warnings. */
@@ -149,7 +149,7 @@ public record Applied(
                 .orElse("");
     }
 
-    public static boolean anyError(List<Fault> faults) {
+    public static boolean containsError(List<Fault> faults) {
         return faults.stream().anyMatch(fault -> fault.severity() == Fault.Severity.ERROR);
     }
 }

@@ -6,7 +6,7 @@ package io.aion.fleet.desired;
  */
 public final class ConcurrentChangeException extends ApplyException {
 
-    ConcurrentChangeException(String name) {
-        super(name + " has changed since you read it; read it again, and put your change into the new text");
+    ConcurrentChangeException(String fileName) {
+        super(fileName + " has changed since you read it; read it again, and put your change into the new text");
     }
 }

@@ -31,16 +31,16 @@ public final class DeliveringSource implements ServicesSource {
 
     private final ServicesSource source;
     private final ServicesDir servicesDir;
-    private final DeliveredFiles delivered;
+    private final DeliveredFiles deliveredFiles;
     private final FleetFacts fleet;
-    private String deliveredId = "";
+    private String deliveredManifestId = "";
 
     /** Wraps a source. Closing this object also closes that source. */
     public DeliveringSource(
-            ServicesSource source, ServicesDir servicesDir, DeliveredFiles delivered, FleetFacts fleet) {
+            ServicesSource source, ServicesDir servicesDir, DeliveredFiles deliveredFiles, FleetFacts fleet) {
         this.source = source;
         this.servicesDir = servicesDir;
-        this.delivered = delivered;
+        this.deliveredFiles = deliveredFiles;
         this.fleet = fleet;
     }
 
@@ -50,41 +50,41 @@ public final class DeliveringSource implements ServicesSource {
      * @throws IOException also if a file cannot be written. The next call tries again
      */
     @Override
-    public synchronized SourceContent look(long limit) throws IOException {
-        SourceContent content = source.look(limit);
-        if (!(content instanceof SourceContent.Text(byte[] bytes)) || bytes.length > limit) {
+    public synchronized SourceContent readContent(long maxBytes) throws IOException {
+        SourceContent content = source.readContent(maxBytes);
+        if (!(content instanceof SourceContent.Text(byte[] bytes)) || bytes.length > maxBytes) {
             return content;
         }
-        byte[] text = ServicesText.utf8(bytes, limit);
+        byte[] text = ServicesText.toUtf8(bytes, maxBytes);
         // Parse the text only to find the files that it refers to. An error that affects only one worker must not make
         // the text invalid, or no file would be delivered. The parser downgrades such an error to a warning if the text
         // is already in effect, so pass the text as the file in effect too.
-        ParsedFile baseline = new ParsedFile(text, SplitFile.invalid(List.of()));
-        List<String> referenced = servicesDir.namedBy(ServicesText.parse(text, name(), limit, fleet, baseline));
+        ParsedFile assumedInEffect = new ParsedFile(text, SplitFile.invalid(List.of()));
+        List<String> referencedPaths = servicesDir.filesToUploadFor(ServicesText.parse(text, name(), maxBytes, fleet, assumedInEffect));
         Map<String, byte[]> contents = source.bundledFiles();
         ProgramManifest manifest = new ProgramManifest(contents.entrySet().stream()
                 .filter(file -> ProgramManifest.isValidPath(file.getKey()))
-                .filter(file -> referenced.stream().anyMatch(path -> (file.getKey() + "/").startsWith(path + "/")))
-                .map(file -> entry(file.getKey(), file.getValue()))
+                .filter(file -> referencedPaths.stream().anyMatch(path -> (file.getKey() + "/").startsWith(path + "/")))
+                .map(file -> toProgramFile(file.getKey(), file.getValue()))
                 .toList());
         if (manifest.files().isEmpty()) {
             return content;
         }
-        if (!manifest.id().equals(deliveredId)) {
-            deliver(manifest, contents, referenced);
-            deliveredId = manifest.id();
+        if (!manifest.id().equals(deliveredManifestId)) {
+            deliver(manifest, contents, referencedPaths);
+            deliveredManifestId = manifest.id();
         }
-        return new SourceContent.Text(ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED_FILES, deliveredId)));
+        return new SourceContent.Text(ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED_FILES, deliveredManifestId)));
     }
 
     /** Marks a file as executable if it starts with {@code #!}, because a ConfigMap has no file modes. */
-    private static ProgramFile entry(String path, byte[] content) {
-        boolean script = content.length > 1 && content[0] == '#' && content[1] == '!';
-        return new ProgramFile(path, ContentHash.of(content), content.length, script);
+    private static ProgramFile toProgramFile(String path, byte[] content) {
+        boolean isScript = content.length > 1 && content[0] == '#' && content[1] == '!';
+        return new ProgramFile(path, ContentHash.of(content), content.length, isScript);
     }
 
     /** Adds the files to the program store, then installs them. A file that was edited on the device is kept. */
-    private void deliver(ProgramManifest manifest, Map<String, byte[]> contents, List<String> referenced)
+    private void deliver(ProgramManifest manifest, Map<String, byte[]> contents, List<String> referencedPaths)
             throws IOException {
         ProgramStore store = new ProgramStore(servicesDir.home());
         // Lock the folder, because a standby service broker writes to it too.
@@ -100,8 +100,8 @@ public final class DeliveringSource implements ServicesSource {
                     store.verifyAndCommit(file);
                 }
             }
-            List<FileStep> steps = delivered.plan(manifest.files(), referenced);
-            delivered.execute(steps);
+            List<FileStep> steps = deliveredFiles.plan(manifest.files(), referencedPaths);
+            deliveredFiles.execute(steps);
             steps.stream()
                     .filter(step -> step.action() == DeliveredFiles.Action.KEEP)
                     .forEach(step -> log.warn(
@@ -127,8 +127,8 @@ public final class DeliveringSource implements ServicesSource {
     }
 
     @Override
-    public void watch(Runnable changed) {
-        source.watch(changed);
+    public void watch(Runnable onChange) {
+        source.watch(onChange);
     }
 
     @Override

@@ -36,113 +36,113 @@ import org.slf4j.LoggerFactory;
  * {@code SplitFile.own()} is this device's part, and is empty if the text is invalid. A <em>roll-out</em> sends changed
  * parts to the workers in steps. If the roll-out is rolled back, the earlier text takes effect again.
  */
-public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseable {
+public final class DesiredFile implements DesiredState, PendingFile, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(DesiredFile.class);
     private final ServicesSource source;
-    private final long limit;
+    private final long maxBytes;
     private final FleetFacts fleet;
     private final Revisions revisions;
     private Consumer<Revision> revisionListener = _ -> {};
-    private final Function<SplitFile, List<Fault>> warnings;
+    private final Function<SplitFile, List<Fault>> warningFinder;
     private final BooleanSupplier isLeader;
     private final SourceReader reader;
-    private final RunningFile running = new RunningFile();
+    private final RunningFile runningFile = new RunningFile();
     private volatile SplitFile split = SplitFile.invalid(List.of());
     private volatile byte[] validText = new byte[0];
     private volatile List<Fault> faults = List.of();
     /** Whether the source still holds a text whose roll-out was rolled back. */
-    private boolean rolledBack;
+    private boolean isSourceRolledBack;
     /** The value of {@link FleetFacts#isRolledBack} at the last check. */
-    private boolean rollbackSeen;
+    private boolean lastRollbackFlag;
 
-    private List<Worker> knownWorkers = List.of();
-    private volatile Optional<Revision> revision = Optional.empty();
+    private List<Worker> lastWorkers = List.of();
+    private volatile Optional<Revision> newestRevision = Optional.empty();
 
     private DesiredFile(
             ServicesSource source,
             DesiredSettings settings,
             FleetFacts fleet,
-            Function<SplitFile, List<Fault>> warnings,
+            Function<SplitFile, List<Fault>> warningFinder,
             BooleanSupplier isLeader,
             Clock clock) {
         this.source = source;
-        this.limit = settings.limit();
-        this.reader = new SourceReader(source, limit);
+        this.maxBytes = settings.maxBytes();
+        this.reader = new SourceReader(source, maxBytes);
         this.fleet = fleet;
-        this.warnings = warnings;
+        this.warningFinder = warningFinder;
         this.isLeader = isLeader;
-        this.revisions = new Revisions(settings.folder().resolve("revisions"), settings.revisions(), clock);
+        this.revisions = new Revisions(settings.folder().resolve("revisions"), settings.maxRevisions(), clock);
     }
 
     /**
      * Loads the file, or the newest valid revision if the file is invalid, and starts watching it.
      *
      * @param source provides the text; closed together with this object
-     * @param warnings produces additional warnings for a valid file that is being applied
+     * @param warningFinder produces additional warnings for a valid file that is being applied
      * @param isLeader whether this process is the active service broker, which stores the revisions
      */
     public static DesiredFile open(
             ServicesSource source,
             DesiredSettings settings,
             FleetFacts fleet,
-            Function<SplitFile, List<Fault>> warnings,
+            Function<SplitFile, List<Fault>> warningFinder,
             BooleanSupplier isLeader,
             Clock clock)
             throws IOException {
         Files.createDirectories(settings.folder());
-        DesiredFile file = new DesiredFile(source, settings, fleet, warnings, isLeader, clock);
+        DesiredFile file = new DesiredFile(source, settings, fleet, warningFinder, isLeader, clock);
         fleet.reload();
-        file.knownWorkers = fleet.workers();
+        file.lastWorkers = fleet.workers();
         file.restore();
         file.reload();
         // At startup, do not warn that the file removes all microservices.
-        file.faults = FileFaults.withoutEndsEverything(file.faults);
+        file.faults = FileFaults.withoutRemovesAllWarning(file.faults);
         file.source.watch(file::reload);
         return file;
     }
 
     @Override
     public ServicesFile current() {
-        return running.file().orElse(ServicesFile.empty());
+        return runningFile.file().orElse(ServicesFile.empty());
     }
 
     @Override
-    public boolean known() {
-        return running.file().isPresent();
+    public boolean isLoaded() {
+        return runningFile.file().isPresent();
     }
 
     @Override
     public void onChange(Consumer<ServicesFile> listener) {
-        running.onChange(listener);
+        runningFile.onChange(listener);
     }
 
     @Override
     public Optional<MovedEdges> pendingEdges() {
-        if (running.pendingEdges().isPresent()) {
+        if (runningFile.pendingEdges().isPresent()) {
             // On a standby service broker, check whether the active one has put the file into effect by now. The file
             // may keep waiting (true), and there is nothing to store.
             activate(true, () -> {});
         }
-        return running.pendingEdges();
+        return runningFile.pendingEdges();
     }
 
     @Override
     public void updateQueueState(Set<String> refused, Map<String, MovedEdges.BacklogReason> backlogs) {
-        running.updateQueueState(refused, backlogs);
+        runningFile.updateQueueState(refused, backlogs);
     }
 
     @Override
-    public synchronized void proceed(MovedEdges drained) {
-        if (running.pendingEdges().equals(Optional.of(drained))) {
+    public synchronized void activateAfterDrain(MovedEdges drained) {
+        if (runningFile.pendingEdges().equals(Optional.of(drained))) {
             // The queues have drained, so the file must not wait again (false).
             activate(false, this::storeRevision);
         }
     }
 
     /** Waits until no file is pending, up to the timeout. */
-    public void awaitEffect(Duration timeout) throws InterruptedException {
-        running.await(timeout);
+    public void awaitNoPendingFile(Duration timeout) throws InterruptedException {
+        runningFile.awaitNoPendingFile(timeout);
     }
 
     /** Returns the last valid file, after applying any change of workers or rollback of a roll-out. */
@@ -150,9 +150,9 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
         syncWithFleet();
         return new FileInEffect(
                 new String(validText, StandardCharsets.UTF_8),
-                revision.map(Revision::id).orElse(""),
+                newestRevision.map(Revision::id).orElse(""),
                 split,
-                rolledBack);
+                isSourceRolledBack);
     }
 
     /**
@@ -166,21 +166,21 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
 
     /** Returns the author of the last valid file. */
     public Author author() {
-        return revision.map(Revision::author).orElse(Author.UNKNOWN);
+        return newestRevision.map(Revision::author).orElse(Author.UNKNOWN);
     }
 
     /** Returns each worker's part of the last valid file. */
-    public Map<String, DevicePart> parts() {
+    public Map<String, DevicePart> workerParts() {
         return split.workerParts();
     }
 
     /** Parses a text that AION has accepted before, and splits it for the current workers. */
     public SplitFile parseAccepted(byte[] content) {
-        return ServicesSplitter.splitAccepted(content, source.name(), fleet.workers(), fleet.joined());
+        return ServicesSplitter.splitAccepted(content, source.name(), fleet.workers(), fleet.joinedDevices());
     }
 
     /** Returns the text of the last valid file; empty until there is one. */
-    public byte[] text() {
+    public byte[] validText() {
         return validText.clone();
     }
 
@@ -189,7 +189,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
      * missing, empty or too large.
      */
     public byte[] sourceText() {
-        return ServicesText.readIfUsable(source, limit).orElseGet(this::text);
+        return ServicesText.readIfUsable(source, maxBytes).orElseGet(this::validText);
     }
 
     /** Returns the errors and warnings for the current text. If there is an error, an earlier file is in effect. */
@@ -203,38 +203,38 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     }
 
     /** Returns the text of a revision. */
-    public Optional<byte[]> revision(String id) throws IOException {
+    public Optional<byte[]> revisionText(String id) throws IOException {
         return revisions.content(id);
     }
 
     /** Stores the last valid file as a revision, if it is new and this is the active service broker. */
     public synchronized void storeRevision() {
         if (validText.length > 0 && isLeader.getAsBoolean()) {
-            revisions.store(validText, split.masterText(), running.pendingEdges().isPresent(), source.location());
-            revision = revisions.newest();
-            revision.ifPresent(revisionListener);
+            revisions.store(validText, split.masterText(), runningFile.pendingEdges().isPresent(), source.location());
+            newestRevision = revisions.newest();
+            newestRevision.ifPresent(revisionListener);
         }
     }
 
     /** Sets the listener for the newest revision. It is called now, and whenever the revision is stored. */
     public synchronized void onRevision(Consumer<Revision> listener) {
         revisionListener = listener;
-        revision.ifPresent(listener);
+        newestRevision.ifPresent(listener);
     }
 
     /** Previews the changes that a new file would make. */
-    public Applied compare(byte[] text) {
-        byte[] content = ServicesText.utf8(text, limit);
+    public Applied preview(byte[] text) {
+        byte[] content = ServicesText.toUtf8(text, maxBytes);
         SplitFile next = parse(content);
         if (next.masterFile().isEmpty()) {
             return new Applied(false, next.faults());
         }
-        boolean changed = !Arrays.equals(content, validText);
-        List<Fault> all = new ArrayList<>(next.faults());
-        all.addAll(warnings.apply(next.withRenamesFrom(current())));
-        running.edgesToDrain(next.masterFile().get()).ifPresent(moved -> all.add(moved.warning()));
-        FileFaults.replacesPart(source.name(), validText).filter(_ -> changed).ifPresent(all::addFirst);
-        return Applied.between(split, next, changed, all);
+        boolean isChanged = !Arrays.equals(content, validText);
+        List<Fault> allFaults = new ArrayList<>(next.faults());
+        allFaults.addAll(warningFinder.apply(next.withRenamesFrom(current())));
+        runningFile.edgesToDrain(next.masterFile().get()).ifPresent(movedEdges -> allFaults.add(movedEdges.warning()));
+        FileFaults.masterOverwriteWarning(source.name(), validText).filter(_ -> isChanged).ifPresent(allFaults::addFirst);
+        return Applied.between(split, next, isChanged, allFaults);
     }
 
     /**
@@ -250,19 +250,19 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
     /**
      * Replaces the file unless it was changed concurrently.
      *
-     * @param expected tests whether the current text is the one on which the new text is based
+     * @param isExpectedText tests whether the current text is the one on which the new text is based
      * @throws ConcurrentChangeException if that test fails
      */
-    public synchronized Applied apply(byte[] text, Predicate<byte[]> expected, Author author) throws ApplyException {
-        byte[] content = ServicesText.utf8(text, limit);
-        if (!expected.test(sourceText())) {
+    public synchronized Applied apply(byte[] text, Predicate<byte[]> isExpectedText, Author author) throws ApplyException {
+        byte[] content = ServicesText.toUtf8(text, maxBytes);
+        if (!isExpectedText.test(sourceText())) {
             throw new ConcurrentChangeException(source.name());
         }
-        Applied applied = compare(content);
-        if (applied.rejected()) {
+        Applied applied = preview(content);
+        if (applied.wasRejected()) {
             return applied;
         }
-        if (applied.changed() || Applied.anyError(faults)) {
+        if (applied.changed() || Applied.containsError(faults)) {
             source.replace(content);
             // Applying a rolled-back file again requests a new roll-out.
             fleet.clearRollback(content);
@@ -273,18 +273,18 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
             storeRevision();
         }
         if (!isStored()) {
-            throw new ApplyException(revisions.failure());
+            throw new ApplyException(revisions.failureMessage());
         }
         if (applied.changed()) {
             // The result tells the caller if the file removes all microservices, so drop the stored warning about that.
-            faults = FileFaults.withoutEndsEverything(faults);
+            faults = FileFaults.withoutRemovesAllWarning(faults);
         }
         return applied;
     }
 
     /** Returns whether the last valid file is stored as a revision, which is how the other services get it. */
     public boolean isStored() {
-        return revisions.failure().isEmpty();
+        return revisions.failureMessage().isEmpty();
     }
 
     @Override
@@ -301,7 +301,7 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
             restore(stored);
         }
         for (Revision stored : revisions.list()) {
-            if (!known()) {
+            if (!isLoaded()) {
                 restore(stored);
             }
         }
@@ -311,10 +311,10 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
         byte[] content = revisions.content(stored.id()).orElse(new byte[0]);
         SplitFile restored = parseAccepted(content);
         if (restored.masterFile().isPresent()) {
-            split = restored.withRenamesFrom(split.masterFile().orElseGet(revisions::withRenames));
+            split = restored.withRenamesFrom(split.masterFile().orElseGet(revisions::readCurrentWithRenames));
             validText = content;
-            revision = Optional.of(stored);
-            running.restore(split.masterFile().orElseThrow());
+            newestRevision = Optional.of(stored);
+            runningFile.restore(split.masterFile().orElseThrow());
         }
     }
 
@@ -323,36 +323,36 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
      * invalid, so that AION does not overwrite what the user wrote.
      */
     private void syncRollback() {
-        if (rollbackSeen == fleet.isRolledBack()) {
+        if (lastRollbackFlag == fleet.isRolledBack()) {
             return;
         }
-        rollbackSeen = !rollbackSeen;
+        lastRollbackFlag = !lastRollbackFlag;
         fleet.rollbackOf(validText).ifPresent(rollback -> {
-            byte[] earlier = rollback.earlier().getBytes(StandardCharsets.UTF_8);
-            SplitFile parsed = parseAccepted(earlier);
+            byte[] earlierText = rollback.earlierText().getBytes(StandardCharsets.UTF_8);
+            SplitFile parsed = parseAccepted(earlierText);
             if (parsed.masterFile().isPresent()) {
-                revisions.runAs(Author.ROLLOUT, () -> accept(parsed, earlier));
+                revisions.runAs(Author.ROLLOUT, () -> accept(parsed, earlierText));
             }
         });
-        reader.last().ifPresent(this::load);
+        reader.lastText().ifPresent(this::load);
     }
 
     private void syncWorkers() {
         List<Worker> workers = fleet.workers();
-        if (workers.equals(knownWorkers)) {
+        if (workers.equals(lastWorkers)) {
             return;
         }
-        knownWorkers = workers;
+        lastWorkers = workers;
         SplitFile resplit = parseAccepted(validText);
-        if (known() && resplit.masterFile().isPresent()) {
-            pinAndUse(resplit, validText);
+        if (isLoaded() && resplit.masterFile().isPresent()) {
+            pinAndAccept(resplit, validText);
         }
         // A file that failed for a missing worker or secret may be valid now.
-        reader.last().ifPresent(this::load);
+        reader.lastText().ifPresent(this::load);
     }
 
     private SplitFile parse(byte[] content) {
-        return ServicesText.parse(content, source.name(), limit, fleet, new ParsedFile(validText, split));
+        return ServicesText.parse(content, source.name(), maxBytes, fleet, new ParsedFile(validText, split));
     }
 
     /** Reloads the file if it has changed. */
@@ -362,35 +362,35 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
         }
         fleet.reload();
         syncWithFleet();
-        reader.read(validText.length > 0, this::load, found -> faults = found);
+        reader.checkForChange(validText.length > 0, this::load, newFaults -> faults = newFaults);
     }
 
     /** Records the errors and warnings of a text, and accepts the text unless it is invalid or was rolled back. */
     private void load(byte[] content) {
-        String path = source.location();
+        String location = source.location();
         Optional<FleetFacts.Rollback> rollback = fleet.rollbackOf(content);
-        rolledBack = rollback.isPresent();
+        isSourceRolledBack = rollback.isPresent();
         if (rollback.isPresent()) {
-            faults = FileFaults.rolledBack(source.name(), rollback.get().why());
+            faults = FileFaults.rolledBack(source.name(), rollback.get().reason());
             return;
         }
         SplitFile parsed = parse(content);
         faults = parsed.faults();
         if (parsed.masterFile().isEmpty()) {
-            log.error("{} has errors and changes nothing:\n  {}", path, FileFaults.format(parsed.faults()));
+            log.error("{} has errors and changes nothing:\n  {}", location, FileFaults.format(parsed.faults()));
             return;
         }
-        if (Applied.endsEverything(split.overview(), parsed.overview())) {
-            faults = FileFaults.withEndsEverything(faults, source.name(), split.overview());
+        if (Applied.removesAllMicroservices(split.overview(), parsed.overview())) {
+            faults = FileFaults.withRemovesAllWarning(faults, source.name(), split.overview());
         }
         if (!faults.isEmpty()) {
-            log.warn("{}:\n  {}", path, FileFaults.format(faults));
+            log.warn("{}:\n  {}", location, FileFaults.format(faults));
         }
-        pinAndUse(parsed, content);
+        pinAndAccept(parsed, content);
     }
 
     /** Pins the workers' programs, which writes their versions into the text, and then accepts the text. */
-    private void pinAndUse(SplitFile parsed, byte[] content) {
+    private void pinAndAccept(SplitFile parsed, byte[] content) {
         ParsedFile next = fleet.pinPrograms(
                 new ParsedFile(content, parsed), new ParsedFile(validText, split), source.name(), this::parseAccepted);
         accept(next.split(), next.text());
@@ -407,10 +407,10 @@ public final class DesiredFile implements DesiredState, WaitingFile, AutoCloseab
      * Puts the last valid file into effect, or marks it as pending.
      *
      * @param mayWait whether the file stays pending if queues must drain first
-     * @param store stores the outcome before the listeners are notified
+     * @param storeOutcome stores the outcome before the listeners are notified
      */
-    private synchronized void activate(boolean mayWait, Runnable store) {
-        if (running.offer(split.masterFile().orElseThrow(), mayWait && !revisions.isInEffect(validText), store)) {
+    private synchronized void activate(boolean mayWait, Runnable storeOutcome) {
+        if (runningFile.offer(split.masterFile().orElseThrow(), mayWait && !revisions.isInEffect(validText), storeOutcome)) {
             log.info(
                     "{}: {} microservices",
                     source.location(),

@@ -8,14 +8,14 @@ import java.time.Duration;
  *
  * @param folder the folder that holds the revisions. Unless another source is used, it also holds {@code services.yml}
  *     or {@code project.yml}
- * @param limit the maximum file size in bytes
- * @param revisions the number of files to keep in the subfolder {@code revisions}
- * @param poll the polling interval, for file systems without change notifications
+ * @param maxBytes the maximum file size in bytes
+ * @param maxRevisions the number of files to keep in the subfolder {@code maxRevisions}
+ * @param pollInterval the polling interval, for file systems without change notifications
  */
-public record DesiredSettings(Path folder, long limit, int revisions, Duration poll) {
+public record DesiredSettings(Path folder, long maxBytes, int maxRevisions, Duration pollInterval) {
 
     /** Returns a source for the file in the folder. */
-    public ServicesSource file() {
-        return new FolderSource(folder, limit, poll);
+    public ServicesSource createFolderSource() {
+        return new FolderSource(folder, maxBytes, pollInterval);
     }
 }

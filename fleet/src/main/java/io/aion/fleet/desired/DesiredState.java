@@ -10,7 +10,7 @@ public interface DesiredState {
     ServicesFile current();
 
     /** Returns whether a valid file has been read. Until then, callers must not stop or delete anything. */
-    boolean known();
+    boolean isLoaded();
 
     /**
      * Registers a listener for each new valid file. Calls are sequential and in order, and the listener must not block.

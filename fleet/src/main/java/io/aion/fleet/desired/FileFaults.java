@@ -15,34 +15,34 @@ import java.util.stream.Stream;
 final class FileFaults {
 
     /** aionctl recognises the warning by these words. */
-    private static final String ENDS_EVERYTHING = "THIS FILE ENDS EVERY MICROSERVICE THAT RAN BEFORE: ";
+    private static final String REMOVES_ALL_PREFIX = "THIS FILE ENDS EVERY MICROSERVICE THAT RAN BEFORE: ";
 
     private static final int MAX_NAMES = 10;
 
     private FileFaults() {}
 
-    static List<Fault> unreadable(String name, IOException e) {
+    static List<Fault> unreadable(String fileName, IOException e) {
         return e instanceof AccessDeniedException
-                ? error(name, "the file can't be read", "give AION's user read permission")
-                : error(name, "the file can't be read: " + e.getMessage(), "put a readable file in its place");
+                ? error(fileName, "the file can't be read", "give AION's user read permission")
+                : error(fileName, "the file can't be read: " + e.getMessage(), "put a readable file in its place");
     }
 
     /**
      * Prepends the warning that all microservices were removed. An edited file takes effect without confirmation, so
      * the warning stays until the next change.
      */
-    static List<Fault> withEndsEverything(List<Fault> faults, String name, ServicesFile before) {
+    static List<Fault> withRemovesAllWarning(List<Fault> faults, String fileName, ServicesFile before) {
         List<String> names = List.copyOf(before.microservices().keySet());
-        String listed = String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
+        String nameList = String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
                 + (names.size() > MAX_NAMES ? ", ..." : "");
         Fault warning = new Fault(
-                Severity.WARNING, name, 1, 1, ENDS_EVERYTHING + listed, "if that was not meant: aionctl rollback");
+                Severity.WARNING, fileName, 1, 1, REMOVES_ALL_PREFIX + nameList, "if that was not meant: aionctl rollback");
         return Stream.concat(Stream.of(warning), faults.stream()).toList();
     }
 
-    static List<Fault> withoutEndsEverything(List<Fault> faults) {
+    static List<Fault> withoutRemovesAllWarning(List<Fault> faults) {
         return faults.stream()
-                .filter(fault -> !fault.message().startsWith(ENDS_EVERYTHING))
+                .filter(fault -> !fault.message().startsWith(REMOVES_ALL_PREFIX))
                 .toList();
     }
 
@@ -51,13 +51,13 @@ final class FileFaults {
      *
      * @param advice how to create the file
      */
-    static List<Fault> missing(String name, String location, String advice) {
-        return error(name, location + " does not exist", advice);
+    static List<Fault> missing(String fileName, String location, String advice) {
+        return error(fileName, location + " does not exist", advice);
     }
 
-    static List<Fault> rolledBack(String name, String reason) {
+    static List<Fault> rolledBack(String fileName, String reason) {
         return error(
-                name,
+                fileName,
                 "the roll-out of this file was taken back" + (reason.isEmpty() ? "" : ": " + reason),
                 "correct it and apply it again, or keep the earlier one with: aionctl rollback");
     }
@@ -81,11 +81,11 @@ final class FileFaults {
     }
 
     /** Returns a warning if the text in effect came from a master, the device that manages this one. */
-    static Optional<Fault> replacesPart(String name, byte[] inEffect) {
-        return DevicePart.masterOf(new String(inEffect, StandardCharsets.UTF_8))
+    static Optional<Fault> masterOverwriteWarning(String fileName, byte[] textInEffect) {
+        return DevicePart.masterOf(new String(textInEffect, StandardCharsets.UTF_8))
                 .map(master -> new Fault(
                         Severity.WARNING,
-                        name,
+                        fileName,
                         1,
                         1,
                         "this device has its file from '" + master
@@ -98,7 +98,7 @@ final class FileFaults {
         return String.join("\n  ", faults.stream().map(Fault::toString).toList());
     }
 
-    private static List<Fault> error(String name, String message, String advice) {
-        return List.of(new Fault(Severity.ERROR, name, 1, 1, message, advice));
+    private static List<Fault> error(String fileName, String message, String advice) {
+        return List.of(new Fault(Severity.ERROR, fileName, 1, 1, message, advice));
     }
 }

@@ -19,10 +19,10 @@ public interface FleetFacts {
     /**
      * The rollback of a roll-out.
      *
-     * @param earlier the text that is in effect instead
-     * @param why the reason, for display; may be empty
+     * @param earlierText the text that is in effect instead
+     * @param reason the reason, for display; may be empty
      */
-    record Rollback(String earlier, String why) {}
+    record Rollback(String earlierText, String reason) {}
 
     /** Reloads the stored state, which another service broker may have changed. */
     void reload();
@@ -34,7 +34,7 @@ public interface FleetFacts {
      * Returns the names of all devices that have joined (paired with) this one. Empty until the send-anything service
      * has reported them.
      */
-    Set<String> joined();
+    Set<String> joinedDevices();
 
     /** Returns whether the newest roll-out was rolled back. */
     boolean isRolledBack();
@@ -48,7 +48,7 @@ public interface FleetFacts {
     /**
      * Writes the versions of the workers' programs into the text of {@code next}.
      *
-     * @param name the file name for error messages
+     * @param fileName the file name for error messages
      */
-    ParsedFile pinPrograms(ParsedFile next, ParsedFile inEffect, String name, Function<byte[], SplitFile> parse);
+    ParsedFile pinPrograms(ParsedFile next, ParsedFile inEffect, String fileName, Function<byte[], SplitFile> parse);
 }

@@ -19,70 +19,70 @@ import org.slf4j.LoggerFactory;
 final class FolderSource implements ServicesSource {
 
     private static final Logger log = LoggerFactory.getLogger(FolderSource.class);
-    private static final List<String> NAMES = List.of("services.yml", "project.yml");
+    private static final List<String> FILE_NAMES = List.of("services.yml", "project.yml");
     /**
      * How long a changed file must stay unchanged. This exceeds the pause between two writes of an editor or a copy.
      */
-    private static final Duration SETTLE_TIME = Duration.ofMillis(100);
+    private static final Duration DEBOUNCE_DELAY = Duration.ofMillis(100);
 
     private final Path folder;
-    private final long limit;
-    private final Duration poll;
+    private final long sizeLimitBytes;
+    private final Duration pollInterval;
     private byte @Nullable [] stableContent;
     private @Nullable FolderWatch watch;
 
     /**
      * Creates a source.
      *
-     * @param poll the polling interval, for file systems without change notifications
+     * @param pollInterval the polling interval, for file systems without change notifications
      */
-    FolderSource(Path folder, long limit, Duration poll) {
+    FolderSource(Path folder, long sizeLimitBytes, Duration pollInterval) {
         this.folder = folder;
-        this.limit = limit;
-        this.poll = poll;
+        this.sizeLimitBytes = sizeLimitBytes;
+        this.pollInterval = pollInterval;
     }
 
     /**
-     * Returns the first of {@link #NAMES} that exists. Falls back to a dangling link with such a name, and then to
+     * Returns the first of {@link #FILE_NAMES} that exists. Falls back to a dangling link with such a name, and then to
      * {@code services.yml}.
      */
-    private Path file() {
+    private Path findFile() {
         return Stream.<Predicate<Path>>of(Files::exists, Files::isSymbolicLink)
-                .flatMap(exists -> NAMES.stream().map(folder::resolve).filter(exists))
+                .flatMap(exists -> FILE_NAMES.stream().map(folder::resolve).filter(exists))
                 .findFirst()
-                .orElse(folder.resolve(NAMES.getFirst()));
+                .orElse(folder.resolve(FILE_NAMES.getFirst()));
     }
 
     @Override
     public String name() {
-        return file().getFileName().toString();
+        return findFile().getFileName().toString();
     }
 
     @Override
     public String location() {
-        return file().toString();
+        return findFile().toString();
     }
 
     @Override
-    public SourceContent look(long maxBytes) throws IOException {
-        Path file = file();
+    public SourceContent readContent(long maxBytes) throws IOException {
+        Path file = findFile();
         // The argument of Missing is the advice that the user gets.
         return Files.exists(file)
                 ? new SourceContent.Text(read(file, maxBytes))
                 : new SourceContent.Missing("aionctl apply -f FILE");
     }
 
-    private static byte[] read(Path file, long limit) throws IOException {
+    private static byte[] read(Path file, long maxBytes) throws IOException {
         try (var in = Files.newInputStream(file)) {
             // One byte over the limit is enough to report that the file is too large. The second bound is the maximum
             // size of an array.
-            return in.readNBytes((int) Math.min(limit + 1, Integer.MAX_VALUE - 8));
+            return in.readNBytes((int) Math.min(maxBytes + 1, Integer.MAX_VALUE - 8));
         }
     }
 
     @Override
     public void replace(byte[] content) throws ApplyException {
-        Path file = file();
+        Path file = findFile();
         try {
             Path targetFolder = AtomicFile.shared(file).folder();
             if (!Files.isWritable(targetFolder)) {
@@ -98,27 +98,27 @@ final class FolderSource implements ServicesSource {
 
     @Override
     public void watch(Runnable onChange) {
-        FolderWatch started =
-                new FolderWatch(FileSystems.getDefault()::newWatchService, folder, poll, () -> whenSettled(onChange));
-        watch = started;
-        started.start();
+        FolderWatch newWatch =
+                new FolderWatch(FileSystems.getDefault()::newWatchService, folder, pollInterval, () -> notifyIfStable(onChange));
+        watch = newWatch;
+        newWatch.start();
     }
 
     /**
      * Reports a change only once the content is stable. A partly written file can be valid YAML that lacks
      * microservices. Each further write triggers another call.
      */
-    private void whenSettled(Runnable onChange) {
+    private void notifyIfStable(Runnable onChange) {
         try {
-            Path file = file();
+            Path file = findFile();
             if (Files.exists(file)) {
-                byte[] first = read(file, limit);
-                if (!Arrays.equals(first, stableContent)) {
-                    Thread.sleep(SETTLE_TIME);
-                    if (!Files.exists(file) || !Arrays.equals(first, read(file, limit))) {
+                byte[] content = read(file, sizeLimitBytes);
+                if (!Arrays.equals(content, stableContent)) {
+                    Thread.sleep(DEBOUNCE_DELAY);
+                    if (!Files.exists(file) || !Arrays.equals(content, read(file, sizeLimitBytes))) {
                         return;
                     }
-                    stableContent = first;
+                    stableContent = content;
                 }
             }
         } catch (NoSuchFileException e) {
@@ -136,9 +136,9 @@ final class FolderSource implements ServicesSource {
 
     @Override
     public void close() {
-        FolderWatch started = watch;
-        if (started != null) {
-            started.close();
+        FolderWatch currentWatch = watch;
+        if (currentWatch != null) {
+            currentWatch.close();
         }
     }
 }

@@ -20,18 +20,18 @@ import org.slf4j.LoggerFactory;
 final class FolderWatch implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(FolderWatch.class);
-    private static final long CLOSE_MILLIS = 5_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
 
-    private final WatchServices services;
+    private final WatchServiceFactory watchServiceFactory;
     private final Path folder;
-    private final Duration poll;
+    private final Duration pollInterval;
     private final Runnable onChange;
     private final Thread thread;
 
-    FolderWatch(WatchServices services, Path folder, Duration poll, Runnable onChange) {
-        this.services = services;
+    FolderWatch(WatchServiceFactory watchServiceFactory, Path folder, Duration pollInterval, Runnable onChange) {
+        this.watchServiceFactory = watchServiceFactory;
         this.folder = folder;
-        this.poll = poll;
+        this.pollInterval = pollInterval;
         this.onChange = onChange;
         this.thread = Thread.ofVirtual().name("services.yml").unstarted(this::run);
     }
@@ -44,10 +44,10 @@ final class FolderWatch implements AutoCloseable {
     public void close() {
         thread.interrupt();
         // A running callback may still be writing a revision.
-        Threads.runUntilInterrupted(() -> thread.join(CLOSE_MILLIS));
+        Threads.runUntilInterrupted(() -> thread.join(CLOSE_TIMEOUT_MILLIS));
     }
 
-    interface WatchServices {
+    interface WatchServiceFactory {
         WatchService open() throws IOException;
     }
 
@@ -60,13 +60,13 @@ final class FolderWatch implements AutoCloseable {
     }
 
     private void watch() throws InterruptedException {
-        try (WatchService service = services.open()) {
-            @Nullable WatchKey registered = null;
+        try (WatchService service = watchServiceFactory.open()) {
+            @Nullable WatchKey registration = null;
             while (!Thread.currentThread().isInterrupted()) {
-                if (registered == null || !registered.isValid()) {
-                    registered = register(service);
+                if (registration == null || !registration.isValid()) {
+                    registration = register(service);
                 }
-                @Nullable WatchKey key = service.poll(poll.toMillis(), TimeUnit.MILLISECONDS);
+                @Nullable WatchKey key = service.poll(pollInterval.toMillis(), TimeUnit.MILLISECONDS);
                 if (key != null) {
                     key.pollEvents();
                     key.reset();
@@ -78,9 +78,9 @@ final class FolderWatch implements AutoCloseable {
                     "{} can't be watched ({}); it is looked at every {} s",
                     folder,
                     e.getMessage(),
-                    poll.toMillis() / 1_000.0);
+                    pollInterval.toMillis() / 1_000.0);
             while (!Thread.currentThread().isInterrupted()) {
-                Thread.sleep(poll);
+                Thread.sleep(pollInterval);
                 runCallback();
             }
         }
@@ -103,7 +103,7 @@ final class FolderWatch implements AutoCloseable {
                     StandardWatchEventKinds.ENTRY_MODIFY,
                     StandardWatchEventKinds.ENTRY_DELETE);
         } catch (IOException e) {
-            log.debug("{} tells of no changes, it is looked at every {}", folder, poll);
+            log.debug("{} tells of no changes, it is looked at every {}", folder, pollInterval);
             return null;
         }
     }

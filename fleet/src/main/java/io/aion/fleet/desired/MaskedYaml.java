@@ -38,7 +38,7 @@ public final class MaskedYaml {
      * Matches an option with a value inside one string, as in {@code sh -c "run --token x"}. Skips an option whose
      * value is only a reference to a stored secret.
      */
-    private static final Pattern OPTION =
+    private static final Pattern OPTION_WITH_VALUE =
             Pattern.compile("(?<![\\w.-])(-[\\w.-]+)\\s+(?=\\S)(?!\\$\\{secret:[^}]*}(?:\\s|$))");
 
     private MaskedYaml() {}
@@ -56,17 +56,17 @@ public final class MaskedYaml {
         // Lift SnakeYAML's alias limit. The parser of services.yml has already checked its own, higher limit.
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         // Aliases lead to the same node several times, but it must be replaced only once.
-        Set<ScalarNode> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<ScalarNode> secretNodes = Collections.newSetFromMap(new IdentityHashMap<>());
         try {
             // A line '---' at the end begins another document, which is empty.
             for (Node root : new Yaml(options).composeAll(new StringReader(text))) {
-                collect("", root, found, 0);
+                collectSecrets("", root, secretNodes, 0);
             }
         } catch (YAMLException e) {
             // Omit the cause, because it quotes the text.
             throw new IllegalArgumentException("the secrets in this text can't be found");
         }
-        List<ScalarNode> secrets = new ArrayList<>(found);
+        List<ScalarNode> secrets = new ArrayList<>(secretNodes);
         // Replace from the end, so that earlier offsets stay valid.
         secrets.sort(Comparator.comparingInt(node -> -node.getStartMark().getIndex()));
         StringBuilder out = new StringBuilder(text);
@@ -74,8 +74,8 @@ public final class MaskedYaml {
             // Marks count code points from the start of the text.
             int start = text.offsetByCodePoints(0, secret.getStartMark().getIndex());
             int end = text.offsetByCodePoints(0, secret.getEndMark().getIndex());
-            boolean endsLine = end > start && text.charAt(end - 1) == '\n';
-            out.replace(start, end, Secrets.MASK + (endsLine ? "\n" : ""));
+            boolean endsWithNewline = end > start && text.charAt(end - 1) == '\n';
+            out.replace(start, end, Secrets.MASK + (endsWithNewline ? "\n" : ""));
         }
         return maskComments(out.toString());
     }
@@ -86,29 +86,29 @@ public final class MaskedYaml {
     private static String maskComments(String text) {
         StringBuilder out = new StringBuilder();
         Matcher comment = COMMENT.matcher(text);
-        int end = 0;
-        boolean inSecret = false;
+        int previousEnd = 0;
+        boolean isInSecretBlock = false;
         while (comment.find()) {
-            String between = text.substring(end, comment.start());
+            String between = text.substring(previousEnd, comment.start());
             // Any text other than whitespace ends the comment block.
-            inSecret &= between.isBlank();
-            out.append(between).append(inSecret ? "# " + Secrets.MASK : maskComment(comment.group()));
-            inSecret |= namesSecret(TRAILING_NAME, comment.group());
-            end = comment.end();
+            isInSecretBlock &= between.isBlank();
+            out.append(between).append(isInSecretBlock ? "# " + Secrets.MASK : maskComment(comment.group()));
+            isInSecretBlock |= containsSecretName(TRAILING_NAME, comment.group());
+            previousEnd = comment.end();
         }
-        return out.append(text.substring(end)).toString();
+        return out.append(text.substring(previousEnd)).toString();
     }
 
-    private static boolean namesSecret(Pattern pattern, String text) {
-        return pattern.matcher(text).results().anyMatch(found -> Secrets.isSecret(found.group(1)));
+    private static boolean containsSecretName(Pattern pattern, String text) {
+        return pattern.matcher(text).results().anyMatch(match -> Secrets.isSecret(match.group(1)));
     }
 
     private static String maskComment(String text) {
-        Matcher named = NAME_WITH_VALUE.matcher(text);
-        while (named.find()) {
-            if (Secrets.containsSecret(named.group(1), text.substring(named.end()).strip())
-                    && Secrets.isSecret(named.group(1))) {
-                return text.substring(0, named.end()) + Secrets.MASK;
+        Matcher matcher = NAME_WITH_VALUE.matcher(text);
+        while (matcher.find()) {
+            if (Secrets.containsSecret(matcher.group(1), text.substring(matcher.end()).strip())
+                    && Secrets.isSecret(matcher.group(1))) {
+                return text.substring(0, matcher.end()) + Secrets.MASK;
             }
         }
         return Secrets.mask(text);
@@ -117,13 +117,13 @@ public final class MaskedYaml {
     /**
      * Adds the scalars at or below {@code node} that hold a secret. {@code key} is the nearest enclosing mapping key.
      */
-    private static void collect(String key, Node node, Set<ScalarNode> secrets, int depth) {
+    private static void collectSecrets(String key, Node node, Set<ScalarNode> secrets, int depth) {
         if (depth > 300) {
             return; // The parser rejects deeper nesting.
         }
         switch (node) {
             case ScalarNode scalar -> {
-                if (Secrets.containsSecret(key, scalar.getValue()) || namesSecret(OPTION, scalar.getValue())) {
+                if (Secrets.containsSecret(key, scalar.getValue()) || containsSecretName(OPTION_WITH_VALUE, scalar.getValue())) {
                     secrets.add(scalar);
                 }
             }
@@ -140,14 +140,14 @@ public final class MaskedYaml {
                             && !masked.get(i).equals(texts.get(i))) {
                         secrets.add(scalar);
                     } else {
-                        collect(key, items.get(i), secrets, depth + 1);
+                        collectSecrets(key, items.get(i), secrets, depth + 1);
                     }
                 }
             }
             case MappingNode mapping -> {
                 for (NodeTuple entry : mapping.getValue()) {
                     String name = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
-                    collect(name, entry.getValueNode(), secrets, depth + 1);
+                    collectSecrets(name, entry.getValueNode(), secrets, depth + 1);
                 }
             }
             default -> {

@@ -24,11 +24,11 @@ public record PipelineEntry(String name, Map<String, List<String>> nextService) 
 
     /** Returns a microservice's targets in the format of {@link #nextService}. */
     public static Map<String, List<String>> targetsOf(Microservice service) {
-        Map<String, List<String>> next = new LinkedHashMap<>();
+        Map<String, List<String>> targetsByKey = new LinkedHashMap<>();
         service.nextService()
-                .forEach((key, entry) -> next.put(
-                        key, entry.stream().map(PipelineEntry::targetName).toList()));
-        return next;
+                .forEach((key, targets) -> targetsByKey.put(
+                        key, targets.stream().map(PipelineEntry::targetName).toList()));
+        return targetsByKey;
     }
 
     private static String targetName(Next next) {

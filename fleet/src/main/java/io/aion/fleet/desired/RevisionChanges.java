@@ -22,21 +22,21 @@ public final class RevisionChanges {
         if (index < 0 || index == ids.size() - 1) {
             return Optional.empty();
         }
-        Optional<SplitFile> after = parsed(file, id);
+        Optional<SplitFile> newFile = parseRevision(file, id);
         // The IDs are sorted newest first, so the next ID is the previous revision.
-        return parsed(file, ids.get(index + 1))
+        return parseRevision(file, ids.get(index + 1))
                 .flatMap(
-                        before -> after.map(next -> withWorkerChanges(Applied.between(before, next, true, List.of()))));
+                        oldFile -> newFile.map(next -> withWorkerChanges(Applied.between(oldFile, next, true, List.of()))));
     }
 
     /** Returns the changes on worker devices, followed by those on this device. Identical changes appear only once. */
     private static List<Change> withWorkerChanges(Applied applied) {
-        Stream<Change> onWorkers = applied.workers().stream().flatMap(worker -> worker.changes().stream());
-        return Stream.concat(onWorkers, applied.changes().stream()).distinct().toList();
+        Stream<Change> workerChanges = applied.workers().stream().flatMap(worker -> worker.changes().stream());
+        return Stream.concat(workerChanges, applied.changes().stream()).distinct().toList();
     }
 
-    private static Optional<SplitFile> parsed(DesiredFile file, String id) throws IOException {
-        return file.revision(id)
+    private static Optional<SplitFile> parseRevision(DesiredFile file, String id) throws IOException {
+        return file.revisionText(id)
                 .map(file::parseAccepted)
                 .filter(split -> split.masterFile().isPresent());
     }

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 final class Revisions {
 
     private static final Logger log = LoggerFactory.getLogger(Revisions.class);
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssSSS'Z'").withZone(ZoneOffset.UTC);
 
     /**
@@ -50,8 +50,8 @@ final class Revisions {
     private final Path folder;
     private final int maxRevisions;
     private final Clock clock;
-    private volatile String failure = "";
-    private Author author = Author.FILE;
+    private volatile String failureMessage = "";
+    private Author currentAuthor = Author.FILE;
 
     Revisions(Path folder, int maxRevisions, Clock clock) {
         this.folder = folder;
@@ -64,7 +64,7 @@ final class Revisions {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
-            return files.flatMap(file -> read(file).stream())
+            return files.flatMap(file -> readRevision(file).stream())
                     .sorted(Comparator.comparing(Revision::id).reversed())
                     .toList();
         }
@@ -73,7 +73,7 @@ final class Revisions {
     /** Returns the newest revision, or empty if there is none or the last valid file could not be stored. */
     Optional<Revision> newest() {
         try {
-            return failure.isEmpty() ? list().stream().findFirst() : Optional.empty();
+            return failureMessage.isEmpty() ? list().stream().findFirst() : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -83,7 +83,7 @@ final class Revisions {
      * Returns the file in effect, combined with the microservice renames ({@code renamedFrom}) of all revisions. A
      * rename from an older revision may still be in progress at startup.
      */
-    ServicesFile withRenames() {
+    ServicesFile readCurrentWithRenames() {
         return new RevisionHistory(folder, Pattern.compile("renamedFrom"))
                 .readNew().stream().reduce(ServicesFile.empty(), (before, file) -> file.withRenamesOf(before));
     }
@@ -97,9 +97,9 @@ final class Revisions {
 
     /** Returns the revision in effect and the pending ones, oldest first. */
     List<Revision> currentAndPending() throws IOException {
-        String first = RevisionHistory.nameInEffect(folder).orElse("");
+        String idInEffect = RevisionHistory.nameInEffect(folder).orElse("");
         return list().reversed().stream()
-                .filter(revision -> revision.id().compareTo(first) >= 0)
+                .filter(revision -> revision.id().compareTo(idInEffect) >= 0)
                 .toList();
     }
 
@@ -115,66 +115,66 @@ final class Revisions {
     }
 
     /**
-     * Calls {@link #store(byte[], Optional, boolean)}. A failure is logged once, and remains in {@link #failure} until a
+     * Calls {@link #store(byte[], Optional, boolean)}. A failure is logged once, and remains in {@link #failureMessage} until a
      * retry succeeds.
      */
-    void store(byte[] content, Optional<String> ownPart, boolean pending, String location) {
+    void store(byte[] content, Optional<String> ownPart, boolean isPending, String location) {
         try {
-            store(content, ownPart, pending);
-            failure = "";
+            store(content, ownPart, isPending);
+            failureMessage = "";
         } catch (IOException e) {
-            if (failure.isEmpty()) {
-                failure = location + " is in effect in the service broker, but can't be written to " + folder + " (" + e
+            if (failureMessage.isEmpty()) {
+                failureMessage = location + " is in effect in the service broker, but can't be written to " + folder + " (" + e
                         + "). Until it is, AION's other services follow the file before. Free space on that disk; the"
                         + " service broker tries again by itself";
-                log.warn("{}", failure);
+                log.warn("{}", failureMessage);
             }
         }
     }
 
     /** Runs a change, and attributes any revision that it stores to the author. */
     void runAs(Author changeAuthor, Runnable change) {
-        author = changeAuthor;
+        currentAuthor = changeAuthor;
         try {
             change.run();
         } finally {
-            author = Author.FILE;
+            currentAuthor = Author.FILE;
         }
     }
 
     /** Returns why the last valid file could not be stored, or an empty string. */
-    String failure() {
-        return failure;
+    String failureMessage() {
+        return failureMessage;
     }
 
     /**
      * Stores a file unless it equals the newest revision, and deletes the oldest revisions.
      *
      * @param ownPart this device's part of a file for several devices. It can also change when a worker joins
-     * @param pending whether the previous revision stays in effect for now
+     * @param isPending whether the previous revision stays in effect for now
      */
-    void store(byte[] content, Optional<String> ownPart, boolean pending) throws IOException {
-        List<Revision> all = list();
-        if (!all.isEmpty()) {
-            Optional<byte[]> newest = content(all.getFirst().id());
+    void store(byte[] content, Optional<String> ownPart, boolean isPending) throws IOException {
+        List<Revision> revisions = list();
+        if (!revisions.isEmpty()) {
+            Optional<byte[]> newest = content(revisions.getFirst().id());
             if (newest.isPresent() && Arrays.equals(newest.get(), content)) {
-                storePart(all.getFirst().id(), ownPart);
-                if (!pending) {
-                    Files.deleteIfExists(folder.resolve(all.getFirst().id() + ServicesView.PENDING_SUFFIX));
+                storePart(revisions.getFirst().id(), ownPart);
+                if (!isPending) {
+                    Files.deleteIfExists(folder.resolve(revisions.getFirst().id() + ServicesView.PENDING_SUFFIX));
                 }
                 return;
             }
         }
         Files.createDirectories(folder);
-        String id = TIME.format(nextTimestamp(all)) + hashSuffix(content);
+        String id = TIMESTAMP_FORMAT.format(nextTimestamp(revisions)) + hashSuffix(content);
         // Write the part first, so that other services never see the revision without it, even after a crash.
         storePart(id, ownPart);
-        if (pending) {
+        if (isPending) {
             AtomicFile.shared(folder.resolve(id + ServicesView.PENDING_SUFFIX)).write(new byte[0]);
         }
         AtomicFile.shared(folder.resolve(id)).write(content);
         AtomicFile.shared(folder.resolve(id + AUTHOR_SUFFIX))
-                .write((author.via() + "\n" + author.name()).getBytes(StandardCharsets.UTF_8));
+                .write((currentAuthor.via() + "\n" + currentAuthor.name()).getBytes(StandardCharsets.UTF_8));
         // Keep the newest maxRevisions revisions. Always keep the revision in effect and the pending ones.
         List<Revision> stored = list();
         for (Revision old : stored.subList(
@@ -203,23 +203,23 @@ final class Revisions {
     }
 
     /** Returns a timestamp later than all revisions, so that their order survives a clock that is set back. */
-    private Instant nextTimestamp(List<Revision> all) {
+    private Instant nextTimestamp(List<Revision> revisions) {
         Instant now = clock.instant();
-        return all.stream()
+        return revisions.stream()
                 .findFirst()
                 .map(newest -> newest.at().plusMillis(1))
                 .filter(now::isBefore)
                 .orElse(now);
     }
 
-    private static Optional<Revision> read(Path file) {
+    private static Optional<Revision> readRevision(Path file) {
         String name = file.getFileName().toString();
         Matcher matcher = ServicesView.REVISION_NAME.matcher(name);
         if (!matcher.matches()) {
             return Optional.empty();
         }
         try {
-            Instant at = TIME.parse(matcher.group(1), Instant::from);
+            Instant at = TIMESTAMP_FORMAT.parse(matcher.group(1), Instant::from);
             return Optional.of(new Revision(name, at, Files.size(file), authorOf(file)));
         } catch (DateTimeException | IOException e) {
             return Optional.empty(); // The file is not a revision, or was just deleted.

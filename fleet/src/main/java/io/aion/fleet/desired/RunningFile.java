@@ -45,8 +45,8 @@ final class RunningFile {
     Optional<MovedEdges> edgesToDrain(ServicesFile next) {
         return file.flatMap(running -> MovedEdges.of(running, next, backlogs)
                 .or(() -> MovedEdges.ofInsertions(running, next)
-                        .filter(steps -> pendingEdges.equals(Optional.of(steps))
-                                || !Collections.disjoint(steps.senders(), rejectedSenders))));
+                        .filter(insertions -> pendingEdges.equals(Optional.of(insertions))
+                                || !Collections.disjoint(insertions.senders(), rejectedSenders))));
     }
 
     /**
@@ -71,11 +71,11 @@ final class RunningFile {
      * Puts the file into effect, or marks it as pending. Returns whether the running file has changed.
      *
      * @param mayWait whether the file stays pending if queues must drain first
-     * @param store stores the outcome before any listener acts on it
+     * @param storeOutcome stores the outcome before any listener acts on it
      */
-    synchronized boolean offer(ServicesFile next, boolean mayWait, Runnable store) {
+    synchronized boolean offer(ServicesFile next, boolean mayWait, Runnable storeOutcome) {
         pendingEdges = mayWait ? edgesToDrain(next) : Optional.empty();
-        store.run();
+        storeOutcome.run();
         boolean changed = pendingEdges.isEmpty() && !file.equals(Optional.of(next));
         if (changed) {
             file = Optional.of(next);
@@ -85,7 +85,7 @@ final class RunningFile {
         return changed;
     }
 
-    synchronized void await(Duration timeout) throws InterruptedException {
+    synchronized void awaitNoPendingFile(Duration timeout) throws InterruptedException {
         Monitors.await(this, timeout, () -> pendingEdges.isEmpty());
     }
 }

@@ -18,38 +18,38 @@ import java.util.stream.Stream;
 
 /**
  * The folder in which microservices find the files that accompany {@code services.yml}, such as programs and pages. A
- * client that uploads such files gets their list from {@link #namedBy(SplitFile)}. A client that uploads nothing calls
- * {@link #usedBy(byte[])} to warn about misplaced files.
+ * client that uploads such files gets their list from {@link #filesToUploadFor(SplitFile)}. A client that uploads nothing calls
+ * {@link #pathsUsedBy(byte[])} to warn about misplaced files.
  *
  * <p>The folder is a fixed setting. It is not derived from the applied file's location, which may be {@code /tmp},
  * another machine, or a folder that AION cannot read.
  *
  * @param folder {@code AION_SERVICES_DIR}
  * @param home {@code AION_HOME}
- * @param local whether microservices run as local processes rather than as pods
+ * @param runsLocalProcesses whether microservices run as local processes rather than as pods
  */
-public record ServicesDir(Path folder, Path home, boolean local) {
+public record ServicesDir(Path folder, Path home, boolean runsLocalProcesses) {
 
     /**
      * Returns the paths that a services.yml needs in this folder. A path is also reported as missing if it does not
      * exist and the {@code command} of a microservice on this device names it. Returns none if the file is invalid or
      * microservices run as pods.
      */
-    public ServicesDirUse usedBy(byte[] content) {
+    public ServicesDirUse pathsUsedBy(byte[] content) {
         ServicesFile file = ServicesParser.parse(content, "").file().orElse(ServicesFile.empty());
         List<String> paths = Stream.concat(
-                        file.microservices().values().stream().flatMap(this::usedBy),
+                        file.microservices().values().stream().flatMap(this::pathsUsedBy),
                         file.pages().values().stream().map(UserPage::folder).filter(folder -> !folder.isEmpty()))
                 .distinct()
                 .toList();
         List<String> missing = file.microservices().values().stream()
                 .filter(service -> service.targetNode().isEmpty())
-                .flatMap(service -> usedBy(service)
+                .flatMap(service -> pathsUsedBy(service)
                         .filter(path -> service.command().stream().anyMatch(word -> word.contains(path))))
                 .filter(path -> !Files.exists(folder.resolve(path)))
                 .distinct()
                 .toList();
-        return paths.isEmpty() || !local
+        return paths.isEmpty() || !runsLocalProcesses
                 ? ServicesDirUse.NONE
                 : new ServicesDirUse(folder.toAbsolutePath().normalize().toString(), paths, missing);
     }
@@ -58,36 +58,36 @@ public record ServicesDir(Path folder, Path home, boolean local) {
      * Returns the accompanying files and folders that this device or one of its worker devices would read. Returns none
      * if services.yml is invalid.
      */
-    public List<String> namedBy(SplitFile split) {
-        ServicesFile own = split.masterFile().orElse(ServicesFile.empty());
+    public List<String> filesToUploadFor(SplitFile split) {
+        ServicesFile localFile = split.masterFile().orElse(ServicesFile.empty());
         return Stream.of(
-                        own.microservices().values().stream()
-                                .filter(service -> local || service.isRule() || NamedFiles.isMountNeeded(service))
-                                .flatMap(this::namedBy),
+                        localFile.microservices().values().stream()
+                                .filter(service -> runsLocalProcesses || service.isRule() || NamedFiles.isMountNeeded(service))
+                                .flatMap(this::filesToUploadFor),
                         split.workerParts().values().stream()
                                 .flatMap(part -> part.file().microservices().values().stream())
-                                .flatMap(this::namedBy),
-                        own.pages().values().stream().map(UserPage::folder).flatMap(NamedFiles::normalize))
+                                .flatMap(this::filesToUploadFor),
+                        localFile.pages().values().stream().map(UserPage::folder).flatMap(NamedFiles::normalize))
                 .flatMap(paths -> paths)
                 .distinct()
                 .toList();
     }
 
     /** Returns the program files that a microservice takes from this folder, and the files that its settings name. */
-    private Stream<String> namedBy(Microservice service) {
+    private Stream<String> filesToUploadFor(Microservice service) {
         return Stream.concat(
                 NamedFiles.ofProgram(service).stream()
-                        .filter(name -> usedBy(service)
+                        .filter(name -> pathsUsedBy(service)
                                 .anyMatch(path -> Path.of(path).normalize().startsWith(name))),
                 NamedFiles.ofSettings(service).stream());
     }
 
     /**
-     * Returns a microservice's {@link #program}, and the paths under {@code $(AION_SERVICES_DIR)} in its command and
+     * Returns a microservice's {@link #programInFolder}, and the paths under {@code $(AION_SERVICES_DIR)} in its command and
      * environment.
      */
-    private Stream<String> usedBy(Microservice service) {
-        return Stream.concat(program(service), ProgramFolders.references(service));
+    private Stream<String> pathsUsedBy(Microservice service) {
+        return Stream.concat(programInFolder(service), ProgramFolders.references(service));
     }
 
     /**
@@ -98,7 +98,7 @@ public record ServicesDir(Path folder, Path home, boolean local) {
      */
     public Map<String, String> missingPrograms(Map<String, String> programs) {
         Map<String, String> missing = new TreeMap<>(programs);
-        missing.keySet().removeIf(name -> !local && !ProgramFolders.isInServicesDir(name));
+        missing.keySet().removeIf(name -> !runsLocalProcesses && !ProgramFolders.isInServicesDir(name));
         missing.values()
                 .removeIf(id -> !ProgramPins.VERSION_ID.matcher(String.valueOf(id)).matches()
                         || Files.isDirectory(new ProgramStore(home).versionPath(id)));
@@ -109,12 +109,12 @@ public record ServicesDir(Path folder, Path home, boolean local) {
      * Returns the command's program if it is expected in this folder. That applies to a relative path such as
      * {@code ./run} that exists neither in the microservice's working directory nor in that directory's parent.
      */
-    private Stream<String> program(Microservice service) {
-        Path directory = home.resolve(service.position().folder()).resolve(service.directoryPath());
+    private Stream<String> programInFolder(Microservice service) {
+        Path workingDirectory = home.resolve(service.position().folder()).resolve(service.directoryPath());
         return service.command().stream()
                 .limit(1)
                 .filter(program -> program.contains("/") && !program.startsWith("/") && !program.contains("$("))
-                .filter(program -> Stream.of(directory.resolve(program), directory.resolveSibling(program))
+                .filter(program -> Stream.of(workingDirectory.resolve(program), workingDirectory.resolveSibling(program))
                         .map(Path::normalize)
                         .noneMatch(Files::exists));
     }

@@ -19,7 +19,7 @@ public interface ServicesSource extends AutoCloseable {
         record Missing(String advice) implements SourceContent {}
 
         /** The source has not received its content yet. */
-        record NotYet() implements SourceContent {}
+        record NotLoaded() implements SourceContent {}
     }
 
     /** Returns the file name for error messages: {@code services.yml} or {@code project.yml}. */
@@ -33,7 +33,7 @@ public interface ServicesSource extends AutoCloseable {
      *
      * @throws IOException if the source cannot be read
      */
-    SourceContent look(long limit) throws IOException;
+    SourceContent readContent(long maxBytes) throws IOException;
 
     /**
      * Returns the files that are delivered with the text, by relative path. Returns none if they are already on disk.

@@ -20,11 +20,11 @@ public final class ServicesText {
     private ServicesText() {}
 
     /** Returns the source's text in UTF-8, or empty if it is missing, empty, unreadable or too large. */
-    static Optional<byte[]> readIfUsable(ServicesSource source, long limit) {
+    static Optional<byte[]> readIfUsable(ServicesSource source, long maxBytes) {
         try {
-            return source.look(limit) instanceof ServicesSource.SourceContent.Text(byte[] text)
+            return source.readContent(maxBytes) instanceof ServicesSource.SourceContent.Text(byte[] text)
                             && text.length > 0
-                            && text.length <= limit
+                            && text.length <= maxBytes
                     ? Optional.of(TextEncoding.toUtf8(text))
                     : Optional.empty();
         } catch (IOException e) {
@@ -36,49 +36,49 @@ public final class ServicesText {
      * Converts a text to UTF-8. A text over the limit is returned unchanged: it was cut off when read, and a conversion
      * could shrink it enough to pass the size check.
      */
-    public static byte[] utf8(byte[] content, long limit) {
-        return content.length > limit ? content : TextEncoding.toUtf8(content);
+    public static byte[] toUtf8(byte[] content, long maxBytes) {
+        return content.length > maxBytes ? content : TextEncoding.toUtf8(content);
     }
 
     /**
      * Parses a file, and splits it into one services.yml (a part) for this device and one for each of its worker
      * devices.
      *
-     * @param limit the maximum size in bytes
+     * @param maxBytes the maximum size in bytes
      * @param inEffect the running file. If a worker already has an error with that file, such as a missing secret, the
      *     same error does not block the new file for the other devices
      */
-    static SplitFile parse(byte[] content, String name, long limit, FleetFacts fleet, ParsedFile inEffect) {
-        if (content.length > limit) {
+    static SplitFile parse(byte[] content, String fileName, long maxBytes, FleetFacts fleet, ParsedFile inEffect) {
+        if (content.length > maxBytes) {
             return SplitFile.invalid(List.of(new Fault(
                     Severity.ERROR,
-                    name,
+                    fileName,
                     1,
                     1,
-                    "the file has more than " + limit + " bytes",
+                    "the file has more than " + maxBytes + " bytes",
                     "raise aion.service-broker.file-limit, or use several devices")));
         }
         SplitFile split = ServicesSplitter.split(
-                content, name, fleet.workers(), fleet.joined(), () -> ServicesParser.parse(content, name));
-        boolean same = ProgramPins.equalIgnoringPins(content, inEffect.text());
+                content, fileName, fleet.workers(), fleet.joinedDevices(), () -> ServicesParser.parse(content, fileName));
+        boolean isUnchanged = ProgramPins.equalIgnoringPins(content, inEffect.text());
         // Reject a changed file in which a typo in targetNode would stop a microservice on all its workers.
-        List<Fault> lostWorkers = same
+        List<Fault> lostWorkerErrors = isUnchanged
                 ? List.of()
                 : LostWorkersCheck.errors(
-                        content, name, fleet.workers(), inEffect.split().workerParts());
-        if (!lostWorkers.isEmpty()) {
+                        content, fileName, fleet.workers(), inEffect.split().workerParts());
+        if (!lostWorkerErrors.isEmpty()) {
             // The parser has issued less specific warnings at the same positions. Drop those warnings.
-            Stream<Fault> others = split.faults().stream()
-                    .filter(fault -> lostWorkers.stream()
+            Stream<Fault> otherFaults = split.faults().stream()
+                    .filter(fault -> lostWorkerErrors.stream()
                             .noneMatch(error -> error.line() == fault.line() && error.column() == fault.column()));
-            return SplitFile.invalid(Stream.concat(lostWorkers.stream(), others).toList());
+            return SplitFile.invalid(Stream.concat(lostWorkerErrors.stream(), otherFaults).toList());
         }
         // own() is this device's part, and is empty if the whole file is invalid.
-        if (split.masterFile().isEmpty() || !Applied.anyError(split.faults())) {
+        if (split.masterFile().isEmpty() || !Applied.containsError(split.faults())) {
             return split;
         }
         // Only the workers' files have errors. Accept the file if it is unchanged, or if those errors are not new.
-        return same || addsNoWorkerErrors(split, inEffect.split(), fleet)
+        return isUnchanged || addsNoWorkerErrors(split, inEffect.split(), fleet)
                 ? new SplitFile(split.masterFile(), split.masterText(), split.workerParts(), FileFaults.asWarnings(split.faults()))
                 : SplitFile.invalid(split.faults());
     }
@@ -87,10 +87,10 @@ public final class ServicesText {
     private static boolean addsNoWorkerErrors(SplitFile next, SplitFile before, FleetFacts fleet) {
         return fleet.workers().stream()
                 .filter(worker -> !worker.removed())
-                .allMatch(worker -> errors(before, worker.name()).containsAll(errors(next, worker.name())));
+                .allMatch(worker -> errorMessages(before, worker.name()).containsAll(errorMessages(next, worker.name())));
     }
 
-    private static List<String> errors(SplitFile file, String worker) {
+    private static List<String> errorMessages(SplitFile file, String worker) {
         return file.workerParts().get(worker) instanceof DevicePart part
                 ? part.errors().stream().map(Fault::message).toList()
                 : List.of();

@@ -19,33 +19,33 @@ final class SourceReader {
     private static final Logger log = LoggerFactory.getLogger(DesiredFile.class);
 
     private final ServicesSource source;
-    private final long limit;
+    private final long maxBytes;
     private byte @Nullable [] lastBytes;
-    private boolean absent;
+    private boolean isMissing;
     private String lastError = "";
 
-    SourceReader(ServicesSource source, long limit) {
+    SourceReader(ServicesSource source, long maxBytes) {
         this.source = source;
-        this.limit = limit;
+        this.maxBytes = maxBytes;
     }
 
     /**
      * Reads the source, and calls one of the consumers if it has changed.
      *
-     * @param hadFile whether a valid file is in effect. Without one, a missing file is not an error
+     * @param hasValidFile whether a valid file is in effect. Without one, a missing file is not an error
      * @param onText receives the new text in UTF-8
      */
-    void read(boolean hadFile, Consumer<byte[]> onText, Consumer<List<Fault>> onFaults) {
+    void checkForChange(boolean hasValidFile, Consumer<byte[]> onText, Consumer<List<Fault>> onFaults) {
         try {
-            switch (source.look(limit)) {
-                case ServicesSource.SourceContent.NotYet _ -> log.debug("{} has not been told yet", source.location());
-                case ServicesSource.SourceContent.Missing missing -> reportMissing(hadFile, missing.advice(), onFaults);
+            switch (source.readContent(maxBytes)) {
+                case ServicesSource.SourceContent.NotLoaded _ -> log.debug("{} has not been told yet", source.location());
+                case ServicesSource.SourceContent.Missing missing -> reportMissing(hasValidFile, missing.advice(), onFaults);
                 case ServicesSource.SourceContent.Text(byte[] bytes) -> {
-                    absent = false;
+                    isMissing = false;
                     lastError = "";
                     if (!Arrays.equals(lastBytes, bytes)) {
                         lastBytes = bytes;
-                        last().ifPresent(onText);
+                        lastText().ifPresent(onText);
                     }
                 }
             }
@@ -60,22 +60,22 @@ final class SourceReader {
     }
 
     /** Returns the text that was last read, in UTF-8. */
-    Optional<byte[]> last() {
-        return Optional.ofNullable(lastBytes).map(bytes -> ServicesText.utf8(bytes, limit));
+    Optional<byte[]> lastText() {
+        return Optional.ofNullable(lastBytes).map(bytes -> ServicesText.toUtf8(bytes, maxBytes));
     }
 
-    private void reportMissing(boolean hadFile, String advice, Consumer<List<Fault>> onFaults) {
-        if (absent) {
+    private void reportMissing(boolean hasValidFile, String advice, Consumer<List<Fault>> onFaults) {
+        if (isMissing) {
             return;
         }
-        absent = true;
+        isMissing = true;
         lastBytes = null;
         log.warn(
                 "{} does not exist; {}",
                 source.location(),
-                hadFile
+                hasValidFile
                         ? "the last valid file stays in effect. To run nothing, write 'microservices: {}'"
                         : "no microservice runs until it exists (" + advice + ")");
-        onFaults.accept(hadFile ? FileFaults.missing(source.name(), source.location(), advice) : List.of());
+        onFaults.accept(hasValidFile ? FileFaults.missing(source.name(), source.location(), advice) : List.of());
     }
 }

@@ -24,15 +24,15 @@ record BlockDevice(Path folder) {
      * Returns the disk that holds a file. Returns empty for memory, network and overlay file systems, and outside
      * Linux.
      */
-    static Optional<BlockDevice> containing(Path file, Path sys) {
+    static Optional<BlockDevice> containing(Path file, Path sysfsRoot) {
         try {
-            long number = (Long) Files.getAttribute(file, "unix:dev");
+            long deviceNumber = (Long) Files.getAttribute(file, "unix:dev");
             // Decode Linux's device number into MAJOR:MINOR, as in /sys/dev/block/179:2.
-            Path entry = sys.resolve(
-                    "dev/block/" + ((number >> 8) & 0xfff) + ":" + ((number & 0xff) | ((number >> 12) & 0xfff00)));
+            Path entry = sysfsRoot.resolve(
+                    "dev/block/" + ((deviceNumber >> 8) & 0xfff) + ":" + ((deviceNumber & 0xff) | ((deviceNumber >> 12) & 0xfff00)));
             if (!Files.exists(entry)) {
                 // Btrfs uses virtual device numbers, but its mount entry names the device.
-                entry = sys.resolve("class/block/"
+                entry = sysfsRoot.resolve("class/block/"
                         + Path.of(Files.getFileStore(file).name()).toRealPath().getFileName());
             }
             return Optional.of(underlyingDisk(entry));
@@ -43,15 +43,15 @@ record BlockDevice(Path folder) {
 
     /** Resolves a partition, or a LUKS or LVM volume, to its first underlying disk. */
     static BlockDevice underlyingDisk(Path entry) throws IOException {
-        Path real = entry.toRealPath();
-        if (Files.exists(real.resolve("partition"))) {
-            return underlyingDisk(real.resolve(".."));
+        Path realPath = entry.toRealPath();
+        if (Files.exists(realPath.resolve("partition"))) {
+            return underlyingDisk(realPath.resolve(".."));
         }
-        Optional<String> lower = Stream.ofNullable(
-                        real.resolve("slaves").toFile().list())
+        Optional<String> lowerDevice = Stream.ofNullable(
+                        realPath.resolve("slaves").toFile().list())
                 .flatMap(Arrays::stream)
                 .min(Comparator.naturalOrder());
-        return lower.isPresent() ? underlyingDisk(real.resolve("slaves").resolve(lower.get())) : new BlockDevice(real);
+        return lowerDevice.isPresent() ? underlyingDisk(realPath.resolve("slaves").resolve(lowerDevice.get())) : new BlockDevice(realPath);
     }
 
     String name() {
@@ -59,7 +59,7 @@ record BlockDevice(Path folder) {
     }
 
     /** Returns whether this is an SD card or eMMC. A card in a USB reader is not detected. */
-    boolean isCard() {
+    boolean isFlashCard() {
         return name().startsWith("mmcblk");
     }
 

@@ -24,28 +24,28 @@ final class DiskSpaceTroubles {
      * Returns the alerts for the service broker's storage report: full queues, full or active disk buffers, low disk
      * space, and dropped messages. An alarm rule is "blind" if a full buffer keeps its input from arriving.
      */
-    static List<DeviceTrouble> of(Room room) {
+    static List<DeviceTrouble> of(Room storage) {
         List<DeviceTrouble> alerts = new ArrayList<>();
-        room.overflows().forEach(entry -> alerts.add(ofOverflow(entry)));
-        room.full()
+        storage.overflows().forEach(overflow -> alerts.add(ofOverflow(overflow)));
+        storage.full()
                 .forEach((receiver, blindAlarms) -> alerts.add(PipelineTrouble.FULL.createAlert(
                         receiver,
                         "its disk buffer is full"
                                 + (blindAlarms.isEmpty()
                                         ? ""
                                         : ". These alarms are blind: " + String.join(", ", blindAlarms)))));
-        if (!room.lowDisk().isEmpty()) {
-            alerts.add(PipelineTrouble.DISK_LOW.createAlert("", room.lowDisk()));
+        if (!storage.lowDisk().isEmpty()) {
+            alerts.add(PipelineTrouble.DISK_LOW.createAlert("", storage.lowDisk()));
         }
-        room.spills().stream()
-                .filter(entry -> entry.ended() == null)
+        storage.spills().stream()
+                .filter(spill -> spill.ended() == null)
                 .collect(Collectors.groupingBy(Spilled::receiver, TreeMap::new, Collectors.toList()))
                 .forEach((receiver, spills) -> alerts.addAll(ofSpills(receiver, spills)));
         // A spill that has ended is reported only if it dropped messages.
-        for (Spilled entry : room.spills()) {
-            if (entry.ended() instanceof Instant ended && entry.dropped() instanceof Dropped dropped) {
+        for (Spilled spill : storage.spills()) {
+            if (spill.ended() instanceof Instant ended && spill.dropped() instanceof Dropped dropped) {
                 alerts.add(PipelineTrouble.DROPPED
-                        .createAlert(entry.receiver(), dropped.describe())
+                        .createAlert(spill.receiver(), dropped.describe())
                         .withStart(ended.toString()));
             }
         }
@@ -53,11 +53,11 @@ final class DiskSpaceTroubles {
     }
 
     private static DeviceTrouble ofOverflow(Overflow overflow) {
-        boolean ongoing = overflow.ended() == null;
-        String code = (ongoing ? PipelineTrouble.FULL : PipelineTrouble.DROPPED).code();
+        boolean isOngoing = overflow.ended() == null;
+        String code = (isOngoing ? PipelineTrouble.FULL : PipelineTrouble.DROPPED).code();
         String text = overflow.receiver()
-                + (ongoing ? " has a full queue, so messages may be lost" : " may have lost messages");
-        String fix = ongoing ? "Get the queue's reader working again. 'aionctl get queues' shows what waits." : "";
+                + (isOngoing ? " has a full queue, so messages may be lost" : " may have lost messages");
+        String fix = isOngoing ? "Get the queue's reader working again. 'aionctl get queues' shows what waits." : "";
         return new DeviceTrouble(code, "", overflow.receiver(), text, overflow.describe(), "", "", fix, "", Map.of())
                 .withStart(Objects.requireNonNullElse(overflow.ended(), overflow.since())
                         .toString());
@@ -65,8 +65,8 @@ final class DiskSpaceTroubles {
 
     /** Combines the spills of one receiver, which has a spill for each of its queues. */
     private static List<DeviceTrouble> ofSpills(String receiver, List<Spilled> spills) {
-        long kanban = spills.stream().mapToLong(Spilled::kanban).sum();
-        Optional<Double> hours =
+        long kanbanCount = spills.stream().mapToLong(Spilled::kanban).sum();
+        Optional<Double> hoursLeft =
                 spills.stream().map(Spilled::hoursLeft).filter(Objects::nonNull).findAny();
         Instant since = spills.stream()
                 .map(Spilled::since)
@@ -76,10 +76,10 @@ final class DiskSpaceTroubles {
         alerts.add(PipelineTrouble.SPILL
                 .createAlert(
                         receiver,
-                        kanban + " kanban wait on disk"
-                                + hours.map(left -> "; " + describeTimeLeft(left))
+                        kanbanCount + " kanban wait on disk"
+                                + hoursLeft.map(hours -> "; " + describeTimeLeft(hours))
                                         .orElse(""))
-                .withFigures(hours.map(left -> Map.of("hours", left)).orElse(Map.of()))
+                .withFigures(hoursLeft.map(hours -> Map.of("hours", hours)).orElse(Map.of()))
                 .withStart(since.toString()));
         spills.stream()
                 .map(Spilled::dropped)

@@ -25,114 +25,114 @@ final class HealthTally {
     private static final int MAX_SERVICES = 200;
     private static final DeviceTrouble HEALTHY = PipelineTrouble.NONE.createAlert("", "");
 
-    private final Map<String, Tally> services = new HashMap<>();
+    private final Map<String, ServiceCounters> countersByService = new HashMap<>();
     /** The previous dead-letter counts. Null until first read, so that old dead letters do not count as new. */
-    private @Nullable Map<String, HealthFacts.Parked> lastParked;
+    private @Nullable Map<String, HealthFacts.Parked> lastDeadLetters;
 
     /** The current number of dead letters; -1 until first read. */
-    private long deadCount = -1;
+    private long deadLetterCount = -1;
 
-    private long deadLettered;
-    private long lastDeadAt = -Troubles.RECENT_MS;
+    private long totalDeadLettered;
+    private long lastDeadLetterAt = -Troubles.ALERT_RETENTION_MS;
     private DeviceTrouble deadLetterAlert = PipelineTrouble.GIVES_UP.createAlert("", "");
     private DeviceTrouble worstAlert = HEALTHY;
-    private long worstSince;
+    private long worstAlertSince;
 
     /** Sums per-instance counters, allowing for resets when a process restarts. */
-    private static final class Counter {
+    private static final class InstanceSum {
 
-        private final Map<Integer, Long> last = new HashMap<>();
+        private final Map<Integer, Long> lastByInstance = new HashMap<>();
         private long total;
 
-        private void update(int number, long value) {
-            long before = last.getOrDefault(number, 0L);
-            total += value < before ? value : value - before;
-            last.put(number, value);
+        private void update(int instanceNumber, long value) {
+            long previous = lastByInstance.getOrDefault(instanceNumber, 0L);
+            total += value < previous ? value : value - previous;
+            lastByInstance.put(instanceNumber, value);
         }
     }
 
-    private static final class Tally {
+    private static final class ServiceCounters {
 
-        private final Counter handled = new Counter();
-        private final Counter sent = new Counter();
-        private final Counter work = new Counter();
-        private final Counter restarts = new Counter();
-        private final Counter errors = new Counter();
+        private final InstanceSum handled = new InstanceSum();
+        private final InstanceSum sent = new InstanceSum();
+        private final InstanceSum workMicros = new InstanceSum();
+        private final InstanceSum restarts = new InstanceSum();
+        private final InstanceSum errorLines = new InstanceSum();
         private long deadLettered;
-        private long waiting;
+        private long queueLength;
     }
 
     /** Updates the counters, and builds the health report from the facts and their alerts. */
-    WorkerHealth health(HealthFacts facts, List<DeviceTrouble> troubles, long now) {
+    WorkerHealth buildReport(HealthFacts facts, List<DeviceTrouble> troubles, long now) {
         // The counts are complete if RabbitMQ reports its queue lengths and these three services respond.
-        boolean complete = facts.board().uncountedMs() == null
+        boolean isComplete = facts.board().uncountedMs() == null
                 && Stream.of("service-broker", "status-kanban", "avis-backend").noneMatch(facts.silent()::containsKey);
-        count(facts);
-        if (complete) {
-            countParked(facts, now);
+        updateCounters(facts);
+        if (isComplete) {
+            countDeadLetters(facts, now);
         }
         List<DeviceTrouble> pipelineAlerts =
-                Troubles.pipelineAlerts(troubles, deadLetterAlert, deadCount, now - lastDeadAt);
+                Troubles.pipelineAlerts(troubles, deadLetterAlert, deadLetterCount, now - lastDeadLetterAt);
         DeviceTrouble worst = pipelineAlerts.isEmpty() ? HEALTHY : pipelineAlerts.getFirst();
-        worstSince = worst.identity().equals(worstAlert.identity()) ? worstSince : now;
+        worstAlertSince = worst.identity().equals(worstAlert.identity()) ? worstAlertSince : now;
         worstAlert = worst;
         return new WorkerHealth(
                 now,
-                complete,
+                isComplete,
                 worst.kind().severity(),
                 worst.code(),
                 worst.subject(),
                 worst.text(),
                 worst.reason(),
-                now - worstSince,
+                now - worstAlertSince,
                 facts.board().waiting(),
-                Math.max(0, deadCount),
+                Math.max(0, deadLetterCount),
                 facts.board().lost(),
-                deadLettered,
+                totalDeadLettered,
                 Troubles.worstInstances(facts).stream()
-                        .map(one -> service(one, pipelineAlerts))
-                        .sorted(Comparator.comparing(one -> PipelineTrouble.ofCode(one.trouble())))
+                        .map(instance -> buildServiceReport(instance, pipelineAlerts))
+                        .sorted(Comparator.comparing(service -> PipelineTrouble.ofCode(service.trouble())))
                         .limit(MAX_SERVICES)
                         .toList(),
                 troubles);
     }
 
-    private void count(HealthFacts facts) {
+    private void updateCounters(HealthFacts facts) {
         Set<String> names = new HashSet<>();
         for (HealthFacts.Instance instance : facts.broker().instances()) {
             names.add(instance.service());
-            Tally tally = services.computeIfAbsent(instance.service(), _ -> new Tally());
-            tally.restarts.update(instance.number(), instance.restarts());
+            ServiceCounters counters = countersByService.computeIfAbsent(instance.service(), _ -> new ServiceCounters());
+            counters.restarts.update(instance.number(), instance.restarts());
             // Error lines are counted per microservice, not per instance, so they use the dummy instance number 0.
-            tally.errors.update(0, facts.avis().errorLines().getOrDefault(instance.service(), 0L));
-            tally.waiting = 0;
+            counters.errorLines.update(0, facts.avis().errorLines().getOrDefault(instance.service(), 0L));
+            counters.queueLength = 0;
         }
-        services.keySet().retainAll(names);
+        countersByService.keySet().retainAll(names);
         for (HealthFacts.Traffic traffic : facts.board().traffic()) {
-            if (services.get(traffic.service()) instanceof Tally tally) {
-                tally.handled.update(traffic.number(), traffic.in());
-                tally.sent.update(traffic.number(), traffic.out());
-                tally.work.update(traffic.number(), traffic.workMicros());
-                tally.waiting += traffic.waiting();
+            if (countersByService.get(traffic.service()) instanceof ServiceCounters counters) {
+                counters.handled.update(traffic.number(), traffic.in());
+                counters.sent.update(traffic.number(), traffic.out());
+                counters.workMicros.update(traffic.number(), traffic.workMicros());
+                counters.queueLength += traffic.waiting();
             }
         }
     }
 
     /** Counts the new dead letters, and points the dead-letter alert at the microservice that has the most new ones. */
-    private void countParked(HealthFacts facts, long now) {
-        if (deadCount >= 0 && facts.board().parked() > deadCount) {
-            deadLettered += facts.board().parked() - deadCount;
-            lastDeadAt = now;
+    private void countDeadLetters(HealthFacts facts, long now) {
+        if (deadLetterCount >= 0 && facts.board().parked() > deadLetterCount) {
+            totalDeadLettered += facts.board().parked() - deadLetterCount;
+            lastDeadLetterAt = now;
         }
-        deadCount = facts.board().parked();
+        deadLetterCount = facts.board().parked();
         // The per-service counts may omit some dead letters. If none of them has grown, keep the previous alert: the
         // cause is probably the same.
         long maxGrowth = 0;
         for (Map.Entry<String, HealthFacts.Parked> entry : facts.parked().entrySet()) {
-            HealthFacts.Parked before = lastParked == null ? null : lastParked.get(entry.getKey());
-            long growth = entry.getValue().count() - (before == null ? 0L : before.count());
-            if (growth > 0 && services.get(entry.getKey()) instanceof Tally tally) {
-                tally.deadLettered += lastParked == null ? 0 : growth;
+            HealthFacts.Parked previous = lastDeadLetters == null ? null : lastDeadLetters.get(entry.getKey());
+            long growth = entry.getValue().count() - (previous == null ? 0L : previous.count());
+            if (growth > 0 && countersByService.get(entry.getKey()) instanceof ServiceCounters counters) {
+                counters.deadLettered += lastDeadLetters == null ? 0 : growth;
                 if (growth > maxGrowth) {
                     maxGrowth = growth;
                     deadLetterAlert = PipelineTrouble.GIVES_UP.createAlert(
@@ -142,28 +142,28 @@ final class HealthTally {
         }
         // If there are dead letters but the map is empty, the per-service counts were not read. Keep the old counts in
         // that case.
-        if (deadCount == 0 || !facts.parked().isEmpty()) {
-            lastParked = facts.parked();
+        if (deadLetterCount == 0 || !facts.parked().isEmpty()) {
+            lastDeadLetters = facts.parked();
         }
     }
 
-    private WorkerHealth.Service service(HealthFacts.Instance worst, List<DeviceTrouble> pipelineAlerts) {
-        Tally tally = services.getOrDefault(worst.service(), new Tally());
+    private WorkerHealth.Service buildServiceReport(HealthFacts.Instance worstInstance, List<DeviceTrouble> pipelineAlerts) {
+        ServiceCounters counters = countersByService.getOrDefault(worstInstance.service(), new ServiceCounters());
         DeviceTrouble trouble = pipelineAlerts.stream()
-                .filter(alert -> alert.subject().equals(worst.service()))
+                .filter(alert -> alert.subject().equals(worstInstance.service()))
                 .findFirst()
-                .orElse(PipelineTrouble.NONE.createAlert("", worst.reason()));
+                .orElse(PipelineTrouble.NONE.createAlert("", worstInstance.reason()));
         return new WorkerHealth.Service(
-                worst.service(),
-                worst.state(),
+                worstInstance.service(),
+                worstInstance.state(),
                 trouble.code(),
                 trouble.reason(),
-                tally.waiting,
-                tally.handled.total,
-                tally.sent.total,
-                tally.deadLettered,
-                tally.work.total,
-                tally.restarts.total,
-                tally.errors.total);
+                counters.queueLength,
+                counters.handled.total,
+                counters.sent.total,
+                counters.deadLettered,
+                counters.workMicros.total,
+                counters.restarts.total,
+                counters.errorLines.total);
     }
 }

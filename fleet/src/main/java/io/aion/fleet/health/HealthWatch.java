@@ -38,29 +38,29 @@ public final class HealthWatch {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Rejects missing fields, whose defaults would look healthy. */
-    private static final ObjectReader STRICT =
+    private static final ObjectReader STRICT_READER =
             JsonMapper.shared().reader(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
     private final HealthSource api;
-    private final Function<HealthFacts.Board, List<DeviceTrouble>> homeAlerts;
+    private final Function<HealthFacts.Board, List<DeviceTrouble>> localAlertFinder;
     private final Clock clock;
     private final HealthTally tally = new HealthTally();
     private final long startNanos = System.nanoTime();
-    private final AtomicBoolean checking = new AtomicBoolean();
-    private volatile @Nullable WorkerHealth latest;
+    private final AtomicBoolean isChecking = new AtomicBoolean();
+    private volatile @Nullable WorkerHealth latestHealth;
     private long checkedAtMs = -CHECK_INTERVAL.toMillis();
     private HealthFacts facts = HealthFacts.NONE;
     /** The total number of dead letters when their details were last read. */
-    private long parkedWhenRead;
+    private long deadLettersAtLastRead;
 
     /**
      * Creates a watcher.
      *
-     * @param homeAlerts finds the alerts that no service reports, such as a read-only disk
+     * @param localAlertFinder finds the alerts that no service reports, such as a read-only disk
      */
-    public HealthWatch(HealthSource api, Function<HealthFacts.Board, List<DeviceTrouble>> homeAlerts, Clock clock) {
+    public HealthWatch(HealthSource api, Function<HealthFacts.Board, List<DeviceTrouble>> localAlertFinder, Clock clock) {
         this.api = api;
-        this.homeAlerts = homeAlerts;
+        this.localAlertFinder = localAlertFinder;
         this.clock = clock;
     }
 
@@ -70,9 +70,9 @@ public final class HealthWatch {
      * @param onUpdate runs when that check completes
      * @return null if there is no recent result
      */
-    public @Nullable WorkerHealth latest(Runnable onUpdate) {
+    public @Nullable WorkerHealth latestAndRefresh(Runnable onUpdate) {
         long now = uptimeMs();
-        if (now - checkedAtMs >= CHECK_INTERVAL.toMillis() && checking.compareAndSet(false, true)) {
+        if (now - checkedAtMs >= CHECK_INTERVAL.toMillis() && isChecking.compareAndSet(false, true)) {
             checkedAtMs = now;
             Thread.ofVirtual().name("health-watch").start(() -> {
                 try {
@@ -80,27 +80,27 @@ public final class HealthWatch {
                     check(true);
                     onUpdate.run();
                 } finally {
-                    checking.set(false);
+                    isChecking.set(false);
                 }
             });
         }
-        WorkerHealth health = latest;
+        WorkerHealth health = latestHealth;
         return health != null && now - health.uptimeMs() < MAX_AGE.toMillis() ? health : null;
     }
 
     /**
      * Returns a result that is at most 2 s old, and runs a check if necessary.
      *
-     * @param readDead whether to group dead letters by microservice. While the dead letters are being read, other
+     * @param includeDeadLetters whether to group dead letters by microservice. While the dead letters are being read, other
      *     readers briefly can't see them
      */
-    public synchronized WorkerHealth current(boolean readDead) {
-        WorkerHealth health = latest;
-        boolean lacksDead =
-                readDead && facts.board().parked() > 0 && facts.parked().isEmpty();
-        return health != null && !lacksDead && uptimeMs() - health.uptimeMs() < CHECK_INTERVAL.toMillis()
+    public synchronized WorkerHealth current(boolean includeDeadLetters) {
+        WorkerHealth health = latestHealth;
+        boolean lacksDeadLetters =
+                includeDeadLetters && facts.board().parked() > 0 && facts.parked().isEmpty();
+        return health != null && !lacksDeadLetters && uptimeMs() - health.uptimeMs() < CHECK_INTERVAL.toMillis()
                 ? health
-                : check(readDead);
+                : check(includeDeadLetters);
     }
 
     /**
@@ -110,50 +110,50 @@ public final class HealthWatch {
     public Optional<WorkerHealth> currentWithTimeout() {
         return CompletableFuture.supplyAsync(() -> Optional.of(current(false)), Thread::startVirtualThread)
                 .completeOnTimeout(
-                        Optional.ofNullable(latest)
+                        Optional.ofNullable(latestHealth)
                                 .filter(last -> !last.trouble().isEmpty()),
                         1,
                         TimeUnit.SECONDS)
                 .join();
     }
 
-    private synchronized WorkerHealth check(boolean readDead) {
+    private synchronized WorkerHealth check(boolean includeDeadLetters) {
         Map<String, String> unreachable = new ConcurrentSkipListMap<>();
         var broker = fetchFacts("service-broker", facts.broker(), unreachable);
         var board = fetchFacts("status-kanban", facts.board(), unreachable);
         var log = fetchFacts("kanban-replicator", facts.log(), unreachable);
         var disk = fetchFacts("data-sweeper", facts.disk(), unreachable);
         var avis = fetchFacts("avis-backend", facts.avis(), unreachable);
-        Map<String, HealthFacts.Parked> parked = parked(board.join(), readDead);
-        facts = new HealthFacts(broker.join(), board.join(), log.join(), disk.join(), avis.join(), parked, unreachable);
+        Map<String, HealthFacts.Parked> deadLetters = fetchDeadLetters(board.join(), includeDeadLetters);
+        facts = new HealthFacts(broker.join(), board.join(), log.join(), disk.join(), avis.join(), deadLetters, unreachable);
         if (unreachable.containsKey("avis-backend")) {
             // Requests to the other services go through avis-backend, so their failures are only a consequence.
             unreachable.keySet().retainAll(Set.of("avis-backend"));
         }
-        List<DeviceTrouble> before = latest instanceof WorkerHealth last ? last.troubles() : List.of();
+        List<DeviceTrouble> previousAlerts = latestHealth instanceof WorkerHealth last ? last.troubles() : List.of();
         List<DeviceTrouble> troubles = Troubles.evaluate(
-                facts, homeAlerts.apply(facts.board()), before, clock.instant().truncatedTo(ChronoUnit.MILLIS));
-        WorkerHealth health = tally.health(facts, troubles, uptimeMs());
-        latest = health;
+                facts, localAlertFinder.apply(facts.board()), previousAlerts, clock.instant().truncatedTo(ChronoUnit.MILLIS));
+        WorkerHealth health = tally.buildReport(facts, troubles, uptimeMs());
+        latestHealth = health;
         return health;
     }
 
     /**
      * Queries a service asynchronously, so that the timeouts of several services do not add up. On failure, adds the
-     * reason to {@code unreachable} and yields {@code last}.
+     * reason to {@code unreachable} and yields {@code lastFacts}.
      */
     private <T extends Record> CompletableFuture<T> fetchFacts(
-            String service, T last, Map<String, String> unreachable) {
+            String service, T lastFacts, Map<String, String> unreachable) {
         Supplier<T> call = () -> {
             try {
-                return STRICT.forType(last.getClass()).readValue(api.get("/api/facts/" + service, TIMEOUT));
+                return STRICT_READER.forType(lastFacts.getClass()).readValue(api.get("/api/facts/" + service, TIMEOUT));
             } catch (IOException e) {
                 unreachable.put(service, String.valueOf(e.getMessage()));
             } catch (JacksonException e) {
                 unreachable.put(
                         service, "its facts can't be read; is it of another version? " + e.getOriginalMessage());
             }
-            return last;
+            return lastFacts;
         };
         return CompletableFuture.supplyAsync(call, Thread::startVirtualThread);
     }
@@ -163,23 +163,23 @@ public final class HealthWatch {
      * asks for them or an earlier check has fetched them. {@code uncountedMs} is null while RabbitMQ reports its queue
      * lengths.
      */
-    private Map<String, HealthFacts.Parked> parked(HealthFacts.Board board, boolean readDead) {
+    private Map<String, HealthFacts.Parked> fetchDeadLetters(HealthFacts.Board board, boolean includeDeadLetters) {
         if (board.uncountedMs() == null && board.parked() == 0) {
             // The total is 0, so do not fetch the list. The list could contain dead letters that the total does not
             // count yet. If those were then deleted, the total would never change, and the cached list would stay
             // outdated.
-            parkedWhenRead = 0;
+            deadLettersAtLastRead = 0;
             return Map.of();
         }
-        if (board.uncountedMs() != null || board.parked() == parkedWhenRead || (!readDead && parkedWhenRead == 0)) {
+        if (board.uncountedMs() != null || board.parked() == deadLettersAtLastRead || (!includeDeadLetters && deadLettersAtLastRead == 0)) {
             return facts.parked();
         }
         try {
-            Map<String, HealthFacts.Parked> parked = JsonMapper.shared()
+            Map<String, HealthFacts.Parked> deadLetters = JsonMapper.shared()
                     .readerForMapOf(HealthFacts.Parked.class)
                     .readValue(api.get("/api/dead/by/service", TIMEOUT));
-            parkedWhenRead = board.parked();
-            return parked;
+            deadLettersAtLastRead = board.parked();
+            return deadLetters;
         } catch (IOException | JacksonException _) {
             // The total from the live status raises an alert even without the details.
             return facts.parked();

@@ -27,26 +27,26 @@ import org.slf4j.LoggerFactory;
 public final class HomeWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(HomeWatch.class);
-    private static final long SAMPLE_MS = Duration.ofMinutes(1).toMillis();
-    private static final long EVENT_SHOWN_MS = Duration.ofHours(1).toMillis();
+    private static final long SAMPLE_INTERVAL_MS = Duration.ofMinutes(1).toMillis();
+    private static final long EVENT_RETENTION_MS = Duration.ofHours(1).toMillis();
 
     private final Path folder;
 
     private final Notices notices;
-    private final Supplier<ServicesFile> file;
+    private final Supplier<ServicesFile> servicesFile;
     private final Optional<BlockDevice> disk;
-    private final WriteHistory writes = new WriteHistory();
-    private final Map<Notices.Notice, Long> firstSeen = new HashMap<>();
-    private long sampledAt = -SAMPLE_MS;
+    private final WriteHistory writeHistory = new WriteHistory();
+    private final Map<Notices.Notice, Long> firstSeenAt = new HashMap<>();
+    private long sampledAt = -SAMPLE_INTERVAL_MS;
 
-    public HomeWatch(AionHome home, Supplier<ServicesFile> file) {
-        this(home, file, BlockDevice.containing(folderOf(home), Path.of("/sys")));
+    public HomeWatch(AionHome home, Supplier<ServicesFile> servicesFile) {
+        this(home, servicesFile, BlockDevice.containing(watchedFolder(home), Path.of("/sys")));
     }
 
-    HomeWatch(AionHome home, Supplier<ServicesFile> file, Optional<BlockDevice> disk) {
-        folder = folderOf(home);
+    HomeWatch(AionHome home, Supplier<ServicesFile> servicesFile, Optional<BlockDevice> disk) {
+        folder = watchedFolder(home);
         notices = new Notices(home);
-        this.file = file;
+        this.servicesFile = servicesFile;
         this.disk = disk;
     }
 
@@ -57,21 +57,21 @@ public final class HomeWatch {
      * @param now milliseconds since startup
      */
     public synchronized void sample(long now) {
-        if (now - sampledAt < SAMPLE_MS) {
+        if (now - sampledAt < SAMPLE_INTERVAL_MS) {
             return;
         }
         sampledAt = now;
-        List<Notices.Notice> all = notices.readAll();
-        firstSeen.keySet().retainAll(all);
-        for (Notices.Notice notice : all) {
-            if (trouble(notice).kind().isEvent()
-                    && now - firstSeen.computeIfAbsent(notice, _ -> now) >= EVENT_SHOWN_MS) {
+        List<Notices.Notice> currentNotices = notices.readAll();
+        firstSeenAt.keySet().retainAll(currentNotices);
+        for (Notices.Notice notice : currentNotices) {
+            if (toTrouble(notice).kind().isEvent()
+                    && now - firstSeenAt.computeIfAbsent(notice, _ -> now) >= EVENT_RETENTION_MS) {
                 notices.remove(notice.name());
             }
         }
         try {
             if (disk.isPresent()) {
-                writes.add(now, disk.get().bytesWritten());
+                writeHistory.add(now, disk.get().bytesWritten());
             }
         } catch (IOException e) {
             LOG.debug("Linux does not say what is written to the disk", e);
@@ -79,8 +79,8 @@ public final class HomeWatch {
     }
 
     /** Returns the write statistics, or empty if the disk is unknown. */
-    public synchronized Optional<DiskWrites> writes() {
-        return disk.map(device -> new DiskWrites(device.name(), device.isCard(), writes.bytesPerDay()));
+    public synchronized Optional<DiskWrites> diskWrites() {
+        return disk.map(device -> new DiskWrites(device.name(), device.isFlashCard(), writeHistory.bytesPerDay()));
     }
 
     /**
@@ -89,18 +89,18 @@ public final class HomeWatch {
      */
     public synchronized List<DeviceTrouble> troubles(HealthFacts.Board board) {
         List<DeviceTrouble> alerts = new ArrayList<>();
-        notices.readAll().forEach(notice -> alerts.add(trouble(notice)));
-        String readOnly = ReadOnlyDisk.findProblem(folder);
-        if (!readOnly.isEmpty()) {
-            alerts.add(PipelineTrouble.READ_ONLY.createAlert("", readOnly));
+        notices.readAll().forEach(notice -> alerts.add(toTrouble(notice)));
+        String readOnlyProblem = ReadOnlyDisk.findProblem(folder);
+        if (!readOnlyProblem.isEmpty()) {
+            alerts.add(PipelineTrouble.READ_ONLY.createAlert("", readOnlyProblem));
         }
-        if (disk.filter(BlockDevice::isCard).isPresent()
-                && writes.exceedsLimit()
-                && writes.bytesPerDay() instanceof Long bytes) {
+        if (disk.filter(BlockDevice::isFlashCard).isPresent()
+                && writeHistory.exceedsLimit()
+                && writeHistory.bytesPerDay() instanceof Long bytesPerDay) {
             alerts.add(PipelineTrouble.WEAR.createAlert(
                     "",
-                    Math.round(bytes / 1e9) + " GB a day are written to "
-                            + disk.get().name() + ". " + WearAdvice.of(file.get(), board)));
+                    Math.round(bytesPerDay / 1e9) + " GB a day are written to "
+                            + disk.get().name() + ". " + WearAdvice.of(servicesFile.get(), board)));
         }
         return alerts;
     }
@@ -109,10 +109,10 @@ public final class HomeWatch {
      * Converts a notice file named {@code CODE} or {@code CODE.SUBJECT}. If the code is unknown, the whole name is the
      * subject.
      */
-    private static DeviceTrouble trouble(Notices.Notice notice) {
-        String[] name = notice.name().split("\\.", 2);
-        PipelineTrouble kind = PipelineTrouble.ofCode(name[0]);
-        String subject = kind == PipelineTrouble.OTHER ? notice.name() : name.length > 1 ? name[1] : "";
+    private static DeviceTrouble toTrouble(Notices.Notice notice) {
+        String[] nameParts = notice.name().split("\\.", 2);
+        PipelineTrouble kind = PipelineTrouble.ofCode(nameParts[0]);
+        String subject = kind == PipelineTrouble.OTHER ? notice.name() : nameParts.length > 1 ? nameParts[1] : "";
         return kind.createAlert(subject, notice.text()).withStart(notice.writtenAt().toString());
     }
 
@@ -120,7 +120,7 @@ public final class HomeWatch {
      * Returns the folder whose disk is watched. Prefers the subfolder {@code devices}: in a container, that subfolder
      * is a writable volume on the real disk, whereas {@code AION_HOME} itself is not.
      */
-    private static Path folderOf(AionHome home) {
+    private static Path watchedFolder(AionHome home) {
         return Files.exists(home.devices()) ? home.devices() : home.root();
     }
 }

@@ -24,28 +24,28 @@ import java.util.function.BinaryOperator;
 final class Troubles {
 
     /** How long an alert stays after the last dead or lost kanban. */
-    static final long RECENT_MS = 300_000;
+    static final long ALERT_RETENTION_MS = 300_000;
 
     private static final int MAX_ALERTS = 100;
     private static final int FAILURES_UNTIL_DOWN = 3;
     /** How long a failed instance must run to count as recovered, so that its alert does not flap with each restart. */
-    private static final long PROBATION_MS = 10_000;
+    private static final long RECOVERY_TIME_MS = 10_000;
 
-    private static final long OBSTRUCTED_MS = 30_000;
+    private static final long OBSTRUCTED_TIMEOUT_MS = 30_000;
     /** The startup timeout is long, because pulling a large image takes minutes. */
-    private static final long STARTING_MS = 300_000;
+    private static final long STARTUP_TIMEOUT_MS = 300_000;
     /**
      * How long queue lengths may be missing before an alert. RabbitMQ is polled every 5 s, so this tolerates one missed
      * response.
      */
-    private static final long UNCOUNTED_MS = 12_000;
+    private static final long QUEUE_LENGTHS_TIMEOUT_MS = 12_000;
     /**
      * The report age at which a worker counts as unreachable. Checking for the state {@code away} is not enough,
      * because a worker whose generated services.yml is invalid reports another state.
      */
-    private static final long UNREACHABLE_MS = 30_000;
+    private static final long UNREACHABLE_AFTER_MS = 30_000;
 
-    private static final int HOURS_OF_WARNING = 24;
+    private static final int DISK_FULL_WARNING_HOURS = 24;
     /** The states in which a worker (a managed device) does not get its part, the services.yml generated for it. */
     private static final Set<String> NO_PART_STATES = Set.of("refused", "held", "removed");
     /** The alerts that depend on the live status. They are carried over while that status is unavailable. */
@@ -58,31 +58,31 @@ final class Troubles {
     /**
      * Returns the alerts of this device and then those of its workers, the most severe first.
      *
-     * @param home the alerts from {@link HomeWatch}
-     * @param before the previous result. An alert keeps its start time, and persists while its source is unavailable
+     * @param homeAlerts the alerts from {@link HomeWatch}
+     * @param previousAlerts the previous result. An alert keeps its start time, and persists while its source is unavailable
      */
     static List<DeviceTrouble> evaluate(
-            HealthFacts facts, List<DeviceTrouble> home, List<DeviceTrouble> before, Instant now) {
-        Troubles all = new Troubles();
-        all.checkMicroservices(facts);
-        all.checkBroker(facts.broker());
-        all.alerts.addAll(DiskSpaceTroubles.of(facts.broker().room()));
-        all.checkLiveStatus(facts.board(), facts.parked());
-        all.checkOtherServices(facts);
-        all.alerts.addAll(home);
+            HealthFacts facts, List<DeviceTrouble> homeAlerts, List<DeviceTrouble> previousAlerts, Instant now) {
+        Troubles collector = new Troubles();
+        collector.checkMicroservices(facts);
+        collector.checkBroker(facts.broker());
+        collector.alerts.addAll(DiskSpaceTroubles.of(facts.broker().room()));
+        collector.checkLiveStatus(facts.board(), facts.parked());
+        collector.checkOtherServices(facts);
+        collector.alerts.addAll(homeAlerts);
         // `silent` lists the services that did not respond. `uncountedMs` is null while RabbitMQ reports queue lengths.
-        boolean statusUnknown =
+        boolean isLiveStatusUnknown =
                 facts.silent().containsKey("status-kanban") || facts.board().uncountedMs() != null;
-        Map<List<String>, String> starts = new HashMap<>();
-        for (DeviceTrouble old : before) {
-            starts.put(old.identity(), old.since());
-            all.addIf(statusUnknown && old.worker().isEmpty() && LIVE_STATUS_CODES.contains(old.code()), old);
+        Map<List<String>, String> startTimes = new HashMap<>();
+        for (DeviceTrouble previous : previousAlerts) {
+            startTimes.put(previous.identity(), previous.since());
+            collector.addIf(isLiveStatusUnknown && previous.worker().isEmpty() && LIVE_STATUS_CODES.contains(previous.code()), previous);
         }
-        Map<List<String>, DeviceTrouble> distinct = new LinkedHashMap<>();
-        all.alerts.forEach(alert -> distinct.putIfAbsent(alert.identity(), alert));
-        return distinct.values().stream()
+        Map<List<String>, DeviceTrouble> alertsByIdentity = new LinkedHashMap<>();
+        collector.alerts.forEach(alert -> alertsByIdentity.putIfAbsent(alert.identity(), alert));
+        return alertsByIdentity.values().stream()
                 .map(alert -> alert.since().isEmpty()
-                        ? alert.withStart(starts.getOrDefault(alert.identity(), now.toString()))
+                        ? alert.withStart(startTimes.getOrDefault(alert.identity(), now.toString()))
                         : alert)
                 .sorted(Comparator.comparing(
                                 (DeviceTrouble alert) -> !alert.worker().isEmpty())
@@ -98,10 +98,10 @@ final class Troubles {
      * @param deadLetterAlert the alert for the microservice that most recently produced dead letters
      */
     static List<DeviceTrouble> pipelineAlerts(
-            List<DeviceTrouble> all, DeviceTrouble deadLetterAlert, long dead, long lastDeadAgoMs) {
-        List<DeviceTrouble> result = new ArrayList<>(all);
+            List<DeviceTrouble> allAlerts, DeviceTrouble deadLetterAlert, long deadLetterCount, long msSinceLastDeadLetter) {
+        List<DeviceTrouble> result = new ArrayList<>(allAlerts);
         result.removeIf(alert -> !alert.worker().isEmpty() || !alert.kind().harmsPipeline());
-        if (dead > 0 && lastDeadAgoMs < RECENT_MS) {
+        if (deadLetterCount > 0 && msSinceLastDeadLetter < ALERT_RETENTION_MS) {
             result.addFirst(deadLetterAlert);
         }
         return result;
@@ -121,40 +121,40 @@ final class Troubles {
      */
     private static PipelineTrouble kindOf(Instance instance) {
         boolean keepsFailing = instance.failures() >= FAILURES_UNTIL_DOWN;
-        PipelineTrouble otherwise = instance.failures() > 1 ? PipelineTrouble.CRASHING : PipelineTrouble.NONE;
+        PipelineTrouble defaultKind = instance.failures() > 1 ? PipelineTrouble.CRASHING : PipelineTrouble.NONE;
         return switch (instance.condition()) {
             case FAILED -> PipelineTrouble.DOWN;
-            case BACKING_OFF -> keepsFailing ? PipelineTrouble.DOWN : otherwise;
-            case OBSTRUCTED -> keepsFailing || instance.forMs() >= OBSTRUCTED_MS ? PipelineTrouble.DOWN : otherwise;
-            case STARTING -> keepsFailing || instance.forMs() >= STARTING_MS ? PipelineTrouble.DOWN : otherwise;
-            case RUNNING -> keepsFailing && instance.forMs() < PROBATION_MS ? PipelineTrouble.DOWN : otherwise;
-            case RESTING -> otherwise;
-            case NOT_HANDLING -> instance.failures() > 1 ? otherwise : PipelineTrouble.STUCK;
-            case OUTAGE -> instance.failures() > 1 ? otherwise : PipelineTrouble.OUTAGE;
+            case BACKING_OFF -> keepsFailing ? PipelineTrouble.DOWN : defaultKind;
+            case OBSTRUCTED -> keepsFailing || instance.forMs() >= OBSTRUCTED_TIMEOUT_MS ? PipelineTrouble.DOWN : defaultKind;
+            case STARTING -> keepsFailing || instance.forMs() >= STARTUP_TIMEOUT_MS ? PipelineTrouble.DOWN : defaultKind;
+            case RUNNING -> keepsFailing && instance.forMs() < RECOVERY_TIME_MS ? PipelineTrouble.DOWN : defaultKind;
+            case RESTING -> defaultKind;
+            case NOT_HANDLING -> instance.failures() > 1 ? defaultKind : PipelineTrouble.STUCK;
+            case OUTAGE -> instance.failures() > 1 ? defaultKind : PipelineTrouble.OUTAGE;
             case CANT_JUDGE -> PipelineTrouble.CANT_JUDGE;
         };
     }
 
     private void checkMicroservices(HealthFacts facts) {
-        for (Instance worst : worstInstances(facts)) {
-            String name = worst.service();
-            PipelineTrouble kind = kindOf(worst);
+        for (Instance worstInstance : worstInstances(facts)) {
+            String name = worstInstance.service();
+            PipelineTrouble kind = kindOf(worstInstance);
             // Rules run inside status-kanban. If that service is down, its own alert already covers them.
-            boolean secondary =
-                    worst.cause().equals("rule-not-run") && facts.silent().containsKey("status-kanban");
-            if (kind != PipelineTrouble.NONE && !secondary) {
+            boolean isSecondary =
+                    worstInstance.cause().equals("rule-not-run") && facts.silent().containsKey("status-kanban");
+            if (kind != PipelineTrouble.NONE && !isSecondary) {
                 List<PipelineTrouble> kinds = facts.broker().instances().stream()
-                        .filter(one -> one.service().equals(name))
+                        .filter(instance -> instance.service().equals(name))
                         .map(Troubles::kindOf)
                         .toList();
-                double affected = Collections.frequency(kinds, kind);
-                double number = worst.number();
-                alerts.add(kind.createAlert(name, worst.reason())
-                        .withCause(worst.cause(), worst.cure())
+                double affectedCount = Collections.frequency(kinds, kind);
+                double instanceNumber = worstInstance.number();
+                alerts.add(kind.createAlert(name, worstInstance.reason())
+                        .withCause(worstInstance.cause(), worstInstance.cure())
                         .withFigures(
-                                Map.of("number", number, "affected", affected, "instances", (double) kinds.size())));
+                                Map.of("number", instanceNumber, "affected", affectedCount, "instances", (double) kinds.size())));
             } else if (facts.board().traffic().stream()
-                    .anyMatch(one -> one.growing() && one.service().equals(name))) {
+                    .anyMatch(traffic -> traffic.growing() && traffic.service().equals(name))) {
                 alerts.add(PipelineTrouble.BEHIND.createAlert(name, ""));
             }
         }
@@ -168,7 +168,7 @@ final class Troubles {
         }
         for (HealthFacts.Worker worker : broker.workers()) {
             String name = worker.name();
-            if (worker.state().equals("away") || worker.ageMs() > UNREACHABLE_MS) {
+            if (worker.state().equals("away") || worker.ageMs() > UNREACHABLE_AFTER_MS) {
                 alerts.add(PipelineTrouble.AWAY
                         .createAlert("", "its master receives no reports from it")
                         .withWorker(name));
@@ -176,14 +176,14 @@ final class Troubles {
                 addIf(
                         NO_PART_STATES.contains(worker.state()),
                         PipelineTrouble.NO_PART.createAlert("", worker.why()).withWorker(name));
-                worker.troubles().forEach(one -> alerts.add(one.withWorker(name)));
+                worker.troubles().forEach(alert -> alerts.add(alert.withWorker(name)));
             }
         }
     }
 
-    private void checkLiveStatus(HealthFacts.Board board, Map<String, HealthFacts.Parked> parked) {
-        addIf(board.lostAgoMs() instanceof Long ago && ago < RECENT_MS, PipelineTrouble.LOST.createAlert("", ""));
-        if (board.uncountedMs() instanceof Long silence && silence >= UNCOUNTED_MS) {
+    private void checkLiveStatus(HealthFacts.Board board, Map<String, HealthFacts.Parked> deadLetters) {
+        addIf(board.lostAgoMs() instanceof Long agoMs && agoMs < ALERT_RETENTION_MS, PipelineTrouble.LOST.createAlert("", ""));
+        if (board.uncountedMs() instanceof Long missingForMs && missingForMs >= QUEUE_LENGTHS_TIMEOUT_MS) {
             alerts.add(PipelineTrouble.UNKNOWN.createAlert("RabbitMQ", "it does not report its queue lengths"));
         }
         addIf(!board.redisWorks(), PipelineTrouble.UNKNOWN.createAlert("Redis", "the state of the rules can't be saved"));
@@ -195,15 +195,15 @@ final class Troubles {
                     .withFigures(Map.of("onTime", cycle.onTime(), "goal", cycle.goal())));
         }
         String hint = "'aionctl dead list' shows ";
-        addIf(board.parked() > 0 && parked.isEmpty(), PipelineTrouble.DEAD.createAlert("", hint + board.parked()));
-        parked.forEach((name, letters) -> alerts.add(
-                PipelineTrouble.DEAD.createAlert(name, hint + letters.count() + ". The last reason: " + letters.reason())));
+        addIf(board.parked() > 0 && deadLetters.isEmpty(), PipelineTrouble.DEAD.createAlert("", hint + board.parked()));
+        deadLetters.forEach((name, details) -> alerts.add(
+                PipelineTrouble.DEAD.createAlert(name, hint + details.count() + ". The last reason: " + details.reason())));
     }
 
     private void checkOtherServices(HealthFacts facts) {
-        facts.silent().forEach((service, why) -> alerts.add(PipelineTrouble.UNKNOWN.createAlert(service, why)));
-        for (var pages : List.of(facts.avis().pageProblems(), facts.broker().refusedPages())) {
-            pages.forEach((page, why) -> alerts.add(PipelineTrouble.PAGE.createAlert("page " + page, why)));
+        facts.silent().forEach((service, reason) -> alerts.add(PipelineTrouble.UNKNOWN.createAlert(service, reason)));
+        for (var pageProblems : List.of(facts.avis().pageProblems(), facts.broker().refusedPages())) {
+            pageProblems.forEach((page, reason) -> alerts.add(PipelineTrouble.PAGE.createAlert("page " + page, reason)));
         }
         if (facts.log() instanceof HealthFacts.Log(long seconds, String message) && !message.isEmpty()) {
             alerts.add(PipelineTrouble.LOG_BEHIND.createAlert("", message).withFigures(Map.of("seconds", (double) seconds)));
@@ -211,7 +211,7 @@ final class Troubles {
         if (facts.disk().staysAtPercent() instanceof Double percent) {
             String reason = "the rules of the data-sweeper delete too few files";
             alerts.add(PipelineTrouble.DISK.createAlert("", reason).withFigures(Map.of("percent", percent)));
-        } else if (facts.disk().hoursUntilFull() instanceof Double hours && hours <= HOURS_OF_WARNING) {
+        } else if (facts.disk().hoursUntilFull() instanceof Double hours && hours <= DISK_FULL_WARNING_HOURS) {
             alerts.add(PipelineTrouble.DISK_FILLS.createAlert("", "").withFigures(Map.of("hours", hours)));
         }
     }

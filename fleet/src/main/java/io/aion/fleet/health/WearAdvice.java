@@ -18,22 +18,22 @@ import java.util.stream.Stream;
 final class WearAdvice {
 
     /** A slower edge cannot explain the writes. */
-    private static final double MIN_RATE = 0.1;
+    private static final double MIN_KANBAN_PER_SECOND = 0.1;
 
-    private record Edge(String from, String to, double rate) {}
+    private record EdgeRate(String from, String to, double rate) {}
 
     private WearAdvice() {}
 
     static String of(ServicesFile file, HealthFacts.Board board) {
         return file.microservices().values().stream()
                 .flatMap(from -> durableTargets(file, from)
-                        .map(to -> new Edge(
+                        .map(to -> new EdgeRate(
                                 from.name(),
                                 to,
                                 Math.min(
-                                        rate(board, from.name(), Traffic::outRate), rate(board, to, Traffic::inRate)))))
-                .filter(edge -> edge.rate() >= MIN_RATE)
-                .max(Comparator.comparingDouble(Edge::rate))
+                                        totalRate(board, from.name(), Traffic::outRate), totalRate(board, to, Traffic::inRate)))))
+                .filter(edge -> edge.rate() >= MIN_KANBAN_PER_SECOND)
+                .max(Comparator.comparingDouble(EdgeRate::rate))
                 .map(edge -> String.format(
                         Locale.ROOT,
                         "The busiest edge is %s -> %s, with %.1f kanban a second. Give %2$s 'inMemory: yes' if a power cut may"
@@ -58,7 +58,7 @@ final class WearAdvice {
                 .map(Microservice::name);
     }
 
-    private static double rate(HealthFacts.Board board, String service, ToDoubleFunction<Traffic> rate) {
+    private static double totalRate(HealthFacts.Board board, String service, ToDoubleFunction<Traffic> rate) {
         return board.traffic().stream()
                 .filter(traffic -> traffic.service().equals(service))
                 .mapToDouble(rate)

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class WriteHistory {
 
     /** At this rate, a card rated for 30 TB lasts 8 years. */
-    static final long LIMIT = 10_000_000_000L;
+    static final long MAX_BYTES_PER_DAY = 10_000_000_000L;
 
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
-    private static final int READINGS_PER_HOUR = 60;
+    private static final int SAMPLES_PER_HOUR = 60;
 
     /**
      * The number of consecutive minutes that make a load sustained. A system update writes heavily, but not for this
@@ -21,22 +21,22 @@ final class WriteHistory {
      */
     private static final int SUSTAINED_MINUTES = 10;
 
-    private record Reading(long at, long bytes) {}
+    private record WriteSample(long timeMs, long bytes) {}
 
-    private final List<Reading> readings = new ArrayList<>();
+    private final List<WriteSample> samples = new ArrayList<>();
 
     void add(long now, long bytes) {
         // Drop the samples that are older than a day. Also drop those with a higher count: the counter of a 32-bit
         // kernel wraps.
-        readings.removeIf(old -> now - old.at() > DAY_MS || old.bytes() > bytes);
-        readings.add(new Reading(now, bytes));
+        samples.removeIf(old -> now - old.timeMs() > DAY_MS || old.bytes() > bytes);
+        samples.add(new WriteSample(now, bytes));
     }
 
     /** Returns the daily volume at the rate of the last hour, or null before the second sample. */
     @Nullable
     Long bytesPerDay() {
-        int last = readings.size() - 1;
-        return last < 1 ? null : rate(Math.max(0, last - READINGS_PER_HOUR), last);
+        int lastIndex = samples.size() - 1;
+        return lastIndex < 1 ? null : bytesPerDayBetween(Math.max(0, lastIndex - SAMPLES_PER_HOUR), lastIndex);
     }
 
     /**
@@ -44,18 +44,18 @@ final class WriteHistory {
      * minutes must exceed the limit, or the retained samples must add up to more than a day's limit.
      */
     boolean exceedsLimit() {
-        int last = readings.size() - 1;
-        boolean sustained = last >= SUSTAINED_MINUTES
-                && IntStream.range(last - SUSTAINED_MINUTES, last).allMatch(i -> rate(i, i + 1) > LIMIT);
+        int lastIndex = samples.size() - 1;
+        boolean isSustained = lastIndex >= SUSTAINED_MINUTES
+                && IntStream.range(lastIndex - SUSTAINED_MINUTES, lastIndex).allMatch(i -> bytesPerDayBetween(i, i + 1) > MAX_BYTES_PER_DAY);
         return bytesPerDay() instanceof Long rate
-                && rate > LIMIT
-                && (sustained
-                        || readings.getLast().bytes() - readings.getFirst().bytes() > LIMIT);
+                && rate > MAX_BYTES_PER_DAY
+                && (isSustained
+                        || samples.getLast().bytes() - samples.getFirst().bytes() > MAX_BYTES_PER_DAY);
     }
 
-    private long rate(int from, int to) {
-        Reading first = readings.get(from);
-        Reading second = readings.get(to);
-        return Math.round((double) (second.bytes() - first.bytes()) * DAY_MS / (second.at() - first.at()));
+    private long bytesPerDayBetween(int fromIndex, int toIndex) {
+        WriteSample first = samples.get(fromIndex);
+        WriteSample second = samples.get(toIndex);
+        return Math.round((double) (second.bytes() - first.bytes()) * DAY_MS / (second.timeMs() - first.timeMs()));
     }
 }

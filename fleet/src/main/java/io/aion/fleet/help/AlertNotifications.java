@@ -61,17 +61,17 @@ public final class AlertNotifications {
     public String sendDue(String service, List<DeviceTrouble> troubles, long now) {
         // Send nothing while the local RabbitMQ blocks publishers. RabbitMQ would buffer every attempt, and later
         // deliver them all as duplicates.
-        boolean blocked = troubles.stream()
+        boolean isRabbitMqBlocked = troubles.stream()
                 .anyMatch(alert -> alert.worker().isEmpty() && alert.kind() == PipelineTrouble.BLOCKED);
         for (TroubleNotification notification :
                 openAlerts.update(troubles, now, clock.instant().truncatedTo(ChronoUnit.MILLIS))) {
-            if (blocked) {
+            if (isRabbitMqBlocked) {
                 return "a call for help waits until RabbitMQ takes kanban";
             }
             try {
                 sender.send(
                         service,
-                        Kanban.of(notification.metadata(deviceName.get())).withConnectionKey(notification.state()));
+                        Kanban.of(notification.toMetadata(deviceName.get())).withConnectionKey(notification.state()));
             } catch (IOException e) {
                 return "a call for help can't be sent to " + service + ": " + e.getMessage();
             }
@@ -83,7 +83,7 @@ public final class AlertNotifications {
 
     private void save() {
         try {
-            stateFile.write(JsonMapper.shared().writeValueAsBytes(openAlerts.raised()));
+            stateFile.write(JsonMapper.shared().writeValueAsBytes(openAlerts.raisedNotifications()));
         } catch (IOException e) {
             LOG.warn("{} can't be written, so a restart may repeat a call for help: {}", stateFile, e.toString());
         }

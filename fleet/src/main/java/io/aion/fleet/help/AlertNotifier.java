@@ -21,27 +21,27 @@ import org.slf4j.LoggerFactory;
 public final class AlertNotifier implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertNotifier.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
-    private final HealthWatch health;
+    private final HealthWatch healthWatch;
     private final HomeWatch homeWatch;
-    private final Supplier<ServicesFile> file;
+    private final Supplier<ServicesFile> servicesFile;
     private final AlertNotifications notifications;
     private final Heartbeat heartbeat;
     private final Thread thread = Thread.ofVirtual().name("help-caller").unstarted(this::run);
     private volatile String sendFailure = "";
 
     public AlertNotifier(
-            HealthWatch health,
+            HealthWatch healthWatch,
             HomeWatch homeWatch,
             AionHome home,
-            Supplier<ServicesFile> file,
+            Supplier<ServicesFile> servicesFile,
             Supplier<String> deviceName,
             AlertNotifications.KanbanSender sender,
             Clock clock) {
-        this.health = health;
+        this.healthWatch = healthWatch;
         this.homeWatch = homeWatch;
-        this.file = file;
+        this.servicesFile = servicesFile;
         notifications = new AlertNotifications(home.devices().resolve("help.json"), deviceName, sender, clock);
         heartbeat = new Heartbeat(new SecretFiles(home.root().resolve("secrets")));
     }
@@ -75,16 +75,16 @@ public final class AlertNotifier implements AutoCloseable {
         long startNanos = System.nanoTime();
         try {
             while (true) {
-                String before = failure();
+                String previousFailure = failure();
                 try {
                     check(Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
                 } catch (RuntimeException e) {
                     LOG.error("AION can't judge its own health; it tries again", e);
                 }
-                if (before.isEmpty() && !failure().isEmpty()) {
+                if (previousFailure.isEmpty() && !failure().isEmpty()) {
                     LOG.warn("{}", failure());
                 }
-                Thread.sleep(INTERVAL);
+                Thread.sleep(CHECK_INTERVAL);
             }
         } catch (InterruptedException e) {
             LOG.debug("no more calls for help", e);
@@ -98,16 +98,16 @@ public final class AlertNotifier implements AutoCloseable {
      */
     void check(long now) {
         homeWatch.sample(now);
-        ServicesFile services = file.get();
+        ServicesFile services = servicesFile.get();
         TroubleTargets targets = services.trouble();
         if (targets.equals(TroubleTargets.NONE)) {
             sendFailure = "";
             // An empty URL turns the heartbeat off and clears its last failure.
-            heartbeat.beat("", now);
+            heartbeat.sendIfDue("", now);
             return;
         }
         // Include the dead-letter details (true).
-        WorkerHealth current = health.current(true);
+        WorkerHealth currentHealth = healthWatch.current(true);
         // Do not send alerts about the microservices that deliver the notifications: each notification could trigger
         // another alert.
         NotificationRoute route = NotificationRoute.of(services);
@@ -115,16 +115,16 @@ public final class AlertNotifier implements AutoCloseable {
                 ? ""
                 : notifications.sendDue(
                         targets.to(),
-                        current.troubles().stream()
+                        currentHealth.troubles().stream()
                                 .filter(alert -> !route.isAffectedBy(alert))
                                 .toList(),
                         now);
         // Send the heartbeat only while the device is healthy, so that the external monitor notices a problem.
         // trouble() is the worst alert that affects the pipeline, whereas troubles() lists all alerts.
         if (sendFailure.isEmpty()
-                && current.trouble().isEmpty()
-                && current.troubles().stream().noneMatch(route::stopsHeartbeat)) {
-            heartbeat.beat(targets.heartbeat(), now);
+                && currentHealth.trouble().isEmpty()
+                && currentHealth.troubles().stream().noneMatch(route::stopsHeartbeat)) {
+            heartbeat.sendIfDue(targets.heartbeat(), now);
         }
     }
 }

@@ -60,13 +60,13 @@ public record AlertPublisher(BrokerAddress address, ManagementQueues management,
         }
         String id = KanbanId.newFlowId(clock);
         // The kanban starts a new flow, so its ID is also the flow's ID, and it has no parents.
-        Function<String, AMQP.BasicProperties> properties = sender -> TrailHeaders.toProperties(
+        Function<String, AMQP.BasicProperties> propertiesForSender = sender -> TrailHeaders.toProperties(
                 new Trail(id, id, List.of(), sender, 0, Micros.now(clock), 0, 0, ""), KanbanCodec.JSON_CONTENT_TYPE);
         channel.confirmSelect();
-        channel.basicPublish(target.exchange(), target.routingKey(), properties.apply(""), body);
+        channel.basicPublish(target.exchange(), target.routingKey(), propertiesForSender.apply(""), body);
         channel.waitForConfirmsOrDie(TIMEOUT_MS);
         // Also send a copy to the message history, without waiting for a confirm.
-        channel.basicPublish("", Names.LOG_STREAM, DirectCopy.withTarget(properties.apply(ManualAction.SERVICE), target.exchange()), body);
+        channel.basicPublish("", Names.LOG_STREAM, DirectCopy.withTarget(propertiesForSender.apply(ManualAction.SERVICE), target.exchange()), body);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.aion.fleet.help;
 
-import io.aion.fleet.help.EventPlan.DueEvent;
+import io.aion.fleet.help.EventPlanner.DueEvent;
 import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import javax.net.ssl.TrustManagerFactory;
 public record EventWriter(Clock clock) implements Consumer<DueEvent> {
 
     /** The folder of the service account's files. The kubelet renews these files, so each call reads them again. */
-    public static final String ACCOUNT_FOLDER = "/var/run/secrets/kubernetes.io/serviceaccount";
+    public static final String SERVICE_ACCOUNT_FOLDER = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -38,14 +38,14 @@ public record EventWriter(Clock clock) implements Consumer<DueEvent> {
      * @throws UncheckedIOException if Kubernetes does not accept it within 10 s
      */
     @Override
-    public void accept(DueEvent due) {
+    public void accept(DueEvent dueEvent) {
         try {
-            String namespace = read("namespace");
-            String url = apiServer() + "/api/v1/namespaces/" + namespace + "/events";
+            String namespace = readServiceAccountFile("namespace");
+            String url = apiServerUrl() + "/api/v1/namespaces/" + namespace + "/events";
             try (ServiceResponse response = new ServiceRequest("POST", url, TIMEOUT)
                     .tls(clusterSocketFactory())
-                    .header("Authorization", "Bearer " + read("token"))
-                    .json(event(due, namespace))
+                    .header("Authorization", "Bearer " + readServiceAccountFile("token"))
+                    .json(toRequestBody(dueEvent, namespace))
                     .send()) {
                 response.orThrow();
             }
@@ -54,45 +54,45 @@ public record EventWriter(Clock clock) implements Consumer<DueEvent> {
         }
     }
 
-    private Map<String, Object> event(DueEvent due, String namespace) {
+    private Map<String, Object> toRequestBody(DueEvent dueEvent, String namespace) {
         String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
-        Map<String, String> broker = Map.of(
+        Map<String, String> brokerDeployment = Map.of(
                 "apiVersion", "apps/v1", "kind", "Deployment", "namespace", namespace, "name", "aion-servicebroker");
         return Map.ofEntries(
                 Map.entry("metadata", Map.of("generateName", "aion-")),
-                Map.entry("involvedObject", broker),
+                Map.entry("involvedObject", brokerDeployment),
                 Map.entry("source", Map.of("component", "aion")),
-                Map.entry("type", due.warning() ? "Warning" : "Normal"),
-                Map.entry("reason", due.reason()),
-                Map.entry("message", due.message()),
+                Map.entry("type", dueEvent.isWarning() ? "Warning" : "Normal"),
+                Map.entry("reason", dueEvent.reason()),
+                Map.entry("message", dueEvent.message()),
                 Map.entry("firstTimestamp", now),
                 Map.entry("lastTimestamp", now),
                 Map.entry("count", 1));
     }
 
-    private static String apiServer() {
+    private static String apiServerUrl() {
         String host = System.getenv().getOrDefault("KUBERNETES_SERVICE_HOST", "kubernetes.default.svc");
         String port = System.getenv().getOrDefault("KUBERNETES_SERVICE_PORT", "443");
         return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
-    private static String read(String name) throws IOException {
-        return Files.readString(Path.of(ACCOUNT_FOLDER, name)).strip();
+    private static String readServiceAccountFile(String name) throws IOException {
+        return Files.readString(Path.of(SERVICE_ACCOUNT_FOLDER, name)).strip();
     }
 
     private static SSLSocketFactory clusterSocketFactory() throws IOException {
-        Path file = Path.of(ACCOUNT_FOLDER, "ca.crt");
+        Path file = Path.of(SERVICE_ACCOUNT_FOLDER, "ca.crt");
         try (InputStream pem = Files.newInputStream(file)) {
-            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-            authorities.load(null, null);
+            KeyStore trustStore = KeyStore.getInstance(KeyStore.getDefaultType());
+            trustStore.load(null, null);
             for (Certificate certificate :
                     CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                authorities.setCertificateEntry("authority-" + authorities.size(), certificate);
+                trustStore.setCertificateEntry("authority-" + trustStore.size(), certificate);
             }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(authorities);
+            TrustManagerFactory trustManagerFactory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trustManagerFactory.init(trustStore);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
+            context.init(null, trustManagerFactory.getTrustManagers(), null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
             throw new IOException(file + " can't be used: " + e.getMessage(), e);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Heartbeat {
 
     private static final long INTERVAL_MS = Duration.ofMinutes(2).toMillis();
-    private static final long RETRY_MS = Duration.ofSeconds(30).toMillis();
+    private static final long RETRY_DELAY_MS = Duration.ofSeconds(30).toMillis();
     private static final int TIMEOUT_MS = 10_000;
 
     private final SecretFiles secrets;
@@ -33,15 +33,15 @@ final class Heartbeat {
     }
 
     /** Calls the URL if a call is due or the URL has changed. An empty URL disables the heartbeat. */
-    void beat(String url, long now) {
+    void sendIfDue(String url, long now) {
         if (now >= dueAt || !url.equals(lastUrl)) {
             lastUrl = url;
             try {
-                failure = url.isEmpty() ? "" : call(secrets.substitute(url, new ArrayList<>()));
+                failure = url.isEmpty() ? "" : callMonitor(secrets.substitute(url, new ArrayList<>()));
             } catch (IOException e) {
                 failure = String.valueOf(e.getMessage());
             }
-            dueAt = now + (failure.isEmpty() ? INTERVAL_MS : RETRY_MS);
+            dueAt = now + (failure.isEmpty() ? INTERVAL_MS : RETRY_DELAY_MS);
         }
     }
 
@@ -54,7 +54,7 @@ final class Heartbeat {
      * Calls the URL through the proxy, if one is set, and directly if that fails. Returns an error message, or an empty
      * string.
      */
-    private String call(String url) {
+    private String callMonitor(String url) {
         if (!(proxy instanceof HeartbeatProxy httpProxy)) {
             return callDirectly(url);
         }

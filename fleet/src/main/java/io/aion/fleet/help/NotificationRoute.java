@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
  */
 record NotificationRoute(Set<String> services) {
 
-    private static final Pattern INSTANCE = Pattern.compile("^(.+)-\\d{3}(?:\\.\\d+)?$");
+    private static final Pattern INSTANCE_NAME = Pattern.compile("^(.+)-\\d{3}(?:\\.\\d+)?$");
 
     /**
      * The alerts that do not stop the heartbeat, unless they are about a microservice of this route. Such alerts can
      * last for weeks on a working device. If they stopped the heartbeat, the monitor could not notice a real failure
      * during that time.
      */
-    private static final Set<PipelineTrouble> TOLERATED =
+    private static final Set<PipelineTrouble> TOLERATED_KINDS =
             Set.of(PipelineTrouble.DEAD, PipelineTrouble.WEAR, PipelineTrouble.ROLLOUT, PipelineTrouble.REFUSED_FILE);
 
     static NotificationRoute of(ServicesFile file) {
@@ -49,7 +49,7 @@ record NotificationRoute(Set<String> services) {
 
     /** Returns the microservice of an instance such as {@code press-001}, or empty for a component of AION. */
     static Optional<String> serviceOf(String instance) {
-        return INSTANCE.matcher(instance).results().findFirst().map(match -> match.group(1));
+        return INSTANCE_NAME.matcher(instance).results().findFirst().map(match -> match.group(1));
     }
 
     /**
@@ -58,7 +58,7 @@ record NotificationRoute(Set<String> services) {
      */
     boolean stopsHeartbeat(DeviceTrouble trouble) {
         PipelineTrouble kind = trouble.kind();
-        return trouble.worker().isEmpty() && !kind.isEvent() && (isAffectedBy(trouble) || !TOLERATED.contains(kind));
+        return trouble.worker().isEmpty() && !kind.isEvent() && (isAffectedBy(trouble) || !TOLERATED_KINDS.contains(kind));
     }
 
     private static void collectReachable(ServicesFile file, String name, Set<String> reached) {

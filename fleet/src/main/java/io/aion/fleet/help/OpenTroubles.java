@@ -23,14 +23,14 @@ final class OpenTroubles {
     private static final long STARTUP_GRACE_MS = Duration.ofMinutes(2).toMillis();
 
     /** Limits the alerts that accumulate while no kanban can be sent. */
-    private static final int MAX_OPEN = 500;
+    private static final int MAX_OPEN_ALERTS = 500;
 
-    private static final String SERVER_TOPIC = "servers";
+    private static final String SERVER_GROUP = "servers";
 
-    private final Map<List<String>, TrackedTrouble> open = new LinkedHashMap<>();
+    private final Map<List<String>, TrackedTrouble> openAlerts = new LinkedHashMap<>();
 
     /** An alert is SEEN during its raise delay, DUE until its notification has been sent, and RAISED afterwards. */
-    private enum Phase {
+    private enum AlertPhase {
         SEEN,
         DUE,
         RAISED
@@ -39,54 +39,54 @@ final class OpenTroubles {
     /**
      * The debounce settings of an alert.
      *
-     * @param topic alerts in the same group are merged. For example, a crash loop alternates between down and crashing
-     * @param settle the seconds for which an alert must last before it is raised
-     * @param calm the seconds for which the alert must be absent before it is cleared
+     * @param group alerts in the same group are merged. For example, a crash loop alternates between down and crashing
+     * @param raiseDelaySeconds the seconds for which an alert must last before it is raised
+     * @param clearDelaySeconds the seconds for which the alert must be absent before it is cleared
      */
-    private record Timing(String topic, long settle, long calm) {
+    private record Debounce(String group, long raiseDelaySeconds, long clearDelaySeconds) {
 
-        static Timing of(DeviceTrouble trouble) {
+        static Debounce of(DeviceTrouble trouble) {
             return switch (trouble.kind()) {
-                case DOWN, CRASHING -> new Timing("down", 30, 60);
+                case DOWN, CRASHING -> new Debounce("down", 30, 60);
                 // A hung connector is restarted within this time.
-                case STUCK -> new Timing("slow", 80, 60);
-                case OUTAGE, BEHIND, CANT_JUDGE -> new Timing("slow", 30, 60);
+                case STUCK -> new Debounce("slow", 80, 60);
+                case OUTAGE, BEHIND, CANT_JUDGE -> new Debounce("slow", 30, 60);
                 // Wait longer, so that the cause of the dead letters can be raised first, as one of the alerts above.
-                case DEAD -> new Timing("dead", 60, 30);
+                case DEAD -> new Debounce("dead", 60, 30);
                 // A hung server is restarted after 2 minutes. Wait for that, so that only the restart is reported.
-                case UNKNOWN, BLOCKED, LOG_BEHIND -> new Timing(SERVER_TOPIC, 150, 60);
+                case UNKNOWN, BLOCKED, LOG_BEHIND -> new Debounce(SERVER_GROUP, 150, 60);
                 // Allow time for a reboot.
-                case AWAY -> new Timing("away", 90, 30);
+                case AWAY -> new Debounce("away", 90, 30);
                 // Estimates fluctuate, and are unavailable for a while after startup.
-                case WEAR, DISK_FILLS, CYCLE -> new Timing(trouble.code(), 60, 900);
+                case WEAR, DISK_FILLS, CYCLE -> new Debounce(trouble.code(), 60, 900);
                 case RESTARTED, REPAIRED, RESTORED, DROPPED, REROUTED, BACKUP_FAILED ->
-                    new Timing(trouble.code(), 0, 30);
-                default -> new Timing(trouble.code(), 30, 60);
+                    new Debounce(trouble.code(), 0, 30);
+                default -> new Debounce(trouble.code(), 30, 60);
             };
         }
     }
 
     private static final class TrackedTrouble {
-        private final Instant since;
-        private final long firstSeen;
+        private final Instant startTime;
+        private final long firstSeenAt;
         private DeviceTrouble trouble;
-        private long lastSeen;
-        private Phase phase;
+        private long lastSeenAt;
+        private AlertPhase phase;
 
-        private TrackedTrouble(DeviceTrouble trouble, Instant since, long now, Phase phase) {
+        private TrackedTrouble(DeviceTrouble trouble, Instant startTime, long now, AlertPhase phase) {
             this.trouble = trouble;
-            this.since = since;
+            this.startTime = startTime;
             this.phase = phase;
-            firstSeen = now;
-            lastSeen = now;
+            firstSeenAt = now;
+            lastSeenAt = now;
         }
 
         private boolean isCleared(long now) {
-            return phase == Phase.RAISED && now - lastSeen >= Timing.of(trouble).calm() * 1_000;
+            return phase == AlertPhase.RAISED && now - lastSeenAt >= Debounce.of(trouble).clearDelaySeconds() * 1_000;
         }
 
-        private TroubleNotification notification(boolean cleared) {
-            return new TroubleNotification(trouble, since, cleared);
+        private TroubleNotification toNotification(boolean cleared) {
+            return new TroubleNotification(trouble, startTime, cleared);
         }
     }
 
@@ -94,35 +94,35 @@ final class OpenTroubles {
      * Restores the raised alerts. They count as seen until {@link #STARTUP_GRACE_MS}, so that they are not cleared
      * before they can be detected again.
      *
-     * @param raised the result of {@link #raised} before the restart
+     * @param raised the result of {@link #raisedNotifications} before the restart
      */
     OpenTroubles(List<TroubleNotification> raised) {
-        raised.forEach(notification -> open.put(
-                key(notification.trouble()),
-                new TrackedTrouble(notification.trouble(), notification.since(), STARTUP_GRACE_MS, Phase.RAISED)));
+        raised.forEach(notification -> openAlerts.put(
+                keyOf(notification.trouble()),
+                new TrackedTrouble(notification.trouble(), notification.since(), STARTUP_GRACE_MS, AlertPhase.RAISED)));
     }
 
     /**
      * Processes the current alerts, and returns the due notifications. Every call returns a notification again until it
      * is marked as {@linkplain #markSent sent}.
      */
-    List<TroubleNotification> update(List<DeviceTrouble> current, long now, Instant date) {
-        current.forEach(trouble -> track(trouble, now, date));
-        open.values().removeIf(entry -> entry.phase == Phase.SEEN && entry.lastSeen < now);
+    List<TroubleNotification> update(List<DeviceTrouble> currentAlerts, long now, Instant wallClockTime) {
+        currentAlerts.forEach(trouble -> track(trouble, now, wallClockTime));
+        openAlerts.values().removeIf(entry -> entry.phase == AlertPhase.SEEN && entry.lastSeenAt < now);
         List<TroubleNotification> due = new ArrayList<>();
-        for (TrackedTrouble entry : List.copyOf(open.values())) {
-            if (entry.phase == Phase.RAISED && current.stream().anyMatch(other -> hides(other, entry.trouble))) {
-                entry.lastSeen = Math.max(entry.lastSeen, now);
+        for (TrackedTrouble entry : List.copyOf(openAlerts.values())) {
+            if (entry.phase == AlertPhase.RAISED && currentAlerts.stream().anyMatch(other -> hides(other, entry.trouble))) {
+                entry.lastSeenAt = Math.max(entry.lastSeenAt, now);
             }
-            if (entry.phase == Phase.SEEN
-                    && now - entry.firstSeen >= Timing.of(entry.trouble).settle() * 1_000
+            if (entry.phase == AlertPhase.SEEN
+                    && now - entry.firstSeenAt >= Debounce.of(entry.trouble).raiseDelaySeconds() * 1_000
                     && !isSecondary(entry.trouble)) {
-                entry.phase = Phase.DUE;
+                entry.phase = AlertPhase.DUE;
             }
             if (entry.isCleared(now) && !entry.trouble.at().isEmpty()) {
-                open.remove(key(entry.trouble));
-            } else if (entry.phase == Phase.DUE || entry.isCleared(now)) {
-                due.add(entry.notification(entry.isCleared(now)));
+                openAlerts.remove(keyOf(entry.trouble));
+            } else if (entry.phase == AlertPhase.DUE || entry.isCleared(now)) {
+                due.add(entry.toNotification(entry.isCleared(now)));
             }
         }
         return due;
@@ -130,33 +130,33 @@ final class OpenTroubles {
 
     void markSent(TroubleNotification notification) {
         if (notification.cleared()) {
-            open.remove(key(notification.trouble()));
-        } else if (open.get(key(notification.trouble())) instanceof TrackedTrouble entry) {
-            entry.phase = Phase.RAISED;
+            openAlerts.remove(keyOf(notification.trouble()));
+        } else if (openAlerts.get(keyOf(notification.trouble())) instanceof TrackedTrouble entry) {
+            entry.phase = AlertPhase.RAISED;
         }
     }
 
     /** Returns the alerts that were sent and not yet cleared. */
-    List<TroubleNotification> raised() {
-        return open.values().stream()
-                .filter(entry -> entry.phase == Phase.RAISED)
-                .map(entry -> entry.notification(false))
+    List<TroubleNotification> raisedNotifications() {
+        return openAlerts.values().stream()
+                .filter(entry -> entry.phase == AlertPhase.RAISED)
+                .map(entry -> entry.toNotification(false))
                 .toList();
     }
 
-    private void track(DeviceTrouble trouble, long now, Instant date) {
-        if (open.get(key(trouble)) instanceof TrackedTrouble entry) {
+    private void track(DeviceTrouble trouble, long now, Instant wallClockTime) {
+        if (openAlerts.get(keyOf(trouble)) instanceof TrackedTrouble entry) {
             // Several alerts can have the same key. They arrive most severe first, so keep the first of each update.
-            if (entry.phase == Phase.SEEN && entry.lastSeen < now) {
+            if (entry.phase == AlertPhase.SEEN && entry.lastSeenAt < now) {
                 entry.trouble = trouble;
             }
-            entry.lastSeen = now;
-        } else if (open.size() < MAX_OPEN) {
-            if (is(trouble, PipelineTrouble.RESTARTED)) {
-                open.values().removeIf(entry -> mayBeFixedBy(trouble, entry));
+            entry.lastSeenAt = now;
+        } else if (openAlerts.size() < MAX_OPEN_ALERTS) {
+            if (hasKind(trouble, PipelineTrouble.RESTARTED)) {
+                openAlerts.values().removeIf(entry -> mayBeFixedBy(trouble, entry));
             }
-            Instant since = trouble.since().isEmpty() ? date : Instant.parse(trouble.since());
-            open.put(key(trouble), new TrackedTrouble(trouble, since, now, Phase.SEEN));
+            Instant since = trouble.since().isEmpty() ? wallClockTime : Instant.parse(trouble.since());
+            openAlerts.put(keyOf(trouble), new TrackedTrouble(trouble, since, now, AlertPhase.SEEN));
         }
     }
 
@@ -165,13 +165,13 @@ final class OpenTroubles {
      * raise delay. Restarting an instance affects only its own microservice.
      */
     private static boolean mayBeFixedBy(DeviceTrouble restart, TrackedTrouble entry) {
-        if (entry.phase == Phase.RAISED || !entry.trouble.worker().equals(restart.worker())) {
+        if (entry.phase == AlertPhase.RAISED || !entry.trouble.worker().equals(restart.worker())) {
             return false;
         }
-        String topic = Timing.of(entry.trouble).topic();
+        String group = Debounce.of(entry.trouble).group();
         return NotificationRoute.serviceOf(restart.subject())
-                .map(service -> topic.equals("slow") && service.equals(entry.trouble.subject()))
-                .orElse(topic.equals("slow") || topic.equals(SERVER_TOPIC));
+                .map(service -> group.equals("slow") && service.equals(entry.trouble.subject()))
+                .orElse(group.equals("slow") || group.equals(SERVER_GROUP));
     }
 
     /**
@@ -182,33 +182,33 @@ final class OpenTroubles {
         if (trouble.subject().isEmpty() || !trouble.at().isEmpty() || isServerAlert(trouble, trouble.worker())) {
             return false;
         }
-        return open.values().stream()
+        return openAlerts.values().stream()
                         .anyMatch(
-                                other -> other.phase != Phase.RAISED && isServerAlert(other.trouble, trouble.worker()))
-                || (is(trouble, PipelineTrouble.DEAD)
+                                other -> other.phase != AlertPhase.RAISED && isServerAlert(other.trouble, trouble.worker()))
+                || (hasKind(trouble, PipelineTrouble.DEAD)
                         && Stream.of("down", "slow")
-                                .anyMatch(topic ->
-                                        open.containsKey(List.of(topic, trouble.worker(), trouble.subject(), ""))));
+                                .anyMatch(group ->
+                                        openAlerts.containsKey(List.of(group, trouble.worker(), trouble.subject(), ""))));
     }
 
     /** Returns whether {@code other} makes {@code trouble} unobservable. An unobservable alert must not be cleared. */
     private static boolean hides(DeviceTrouble other, DeviceTrouble trouble) {
-        return (is(other, PipelineTrouble.AWAY) || is(other, PipelineTrouble.UNKNOWN))
+        return (hasKind(other, PipelineTrouble.AWAY) || hasKind(other, PipelineTrouble.UNKNOWN))
                 && (other.worker().isEmpty() || other.worker().equals(trouble.worker()));
     }
 
     private static boolean isServerAlert(DeviceTrouble trouble, String worker) {
-        return trouble.worker().equals(worker) && Timing.of(trouble).topic().equals(SERVER_TOPIC);
+        return trouble.worker().equals(worker) && Debounce.of(trouble).group().equals(SERVER_GROUP);
     }
 
-    private static boolean is(DeviceTrouble trouble, PipelineTrouble kind) {
+    private static boolean hasKind(DeviceTrouble trouble, PipelineTrouble kind) {
         return trouble.kind() == kind;
     }
 
-    private static List<String> key(DeviceTrouble trouble) {
+    private static List<String> keyOf(DeviceTrouble trouble) {
         // One failure of RabbitMQ causes the alerts UNKNOWN, BLOCKED and LOG_BEHIND. Only UNKNOWN has a subject. Drop
         // that subject, so that all three alerts have the same key.
         String subject = trouble.subject().equals("RabbitMQ") ? "" : trouble.subject();
-        return List.of(Timing.of(trouble).topic(), trouble.worker(), subject, trouble.at());
+        return List.of(Debounce.of(trouble).group(), trouble.worker(), subject, trouble.at());
     }
 }

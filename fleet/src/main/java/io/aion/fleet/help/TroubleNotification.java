@@ -15,8 +15,8 @@ record TroubleNotification(DeviceTrouble trouble, Instant since, boolean cleared
      * Builds the kanban's metadata. The field {@code alarm} has the same format as the output of an alarm rule, so that
      * one mail template serves health alerts and alarms.
      */
-    Map<String, Object> metadata(String thisDevice) {
-        String device = trouble.worker().isEmpty() ? thisDevice : trouble.worker();
+    Map<String, Object> toMetadata(String localDeviceName) {
+        String device = trouble.worker().isEmpty() ? localDeviceName : trouble.worker();
         return Map.of(
                 "alarm", Map.of("state", state(), "text", device + ": " + trouble.text(), "since", since.toString()),
                 "trouble",

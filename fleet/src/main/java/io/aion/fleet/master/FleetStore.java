@@ -2,7 +2,7 @@ package io.aion.fleet.master;
 
 import io.aion.fleet.desired.FleetFacts;
 import io.aion.fleet.desired.ParsedFile;
-import io.aion.fleet.programs.Programs;
+import io.aion.fleet.programs.ProgramSnapshots;
 import io.aion.fleet.rollout.Rollout;
 import io.aion.fleet.rollout.RolloutState;
 import io.aion.services.split.SplitFile;
@@ -20,18 +20,18 @@ import java.util.function.Function;
 public final class FleetStore implements FleetFacts {
 
     private final WorkerList workers;
-    private final StoredJson<RolloutState> rollouts;
+    private final StoredJson<RolloutState> rolloutState;
     private final StoredJson<PartLedger> ledger;
-    private final Programs programs;
+    private final ProgramSnapshots programs;
 
     /**
      * Creates a store.
      *
      * @param folder {@code AION_HOME/config}
      */
-    public FleetStore(Path folder, Programs programs) {
+    public FleetStore(Path folder, ProgramSnapshots programs) {
         workers = new WorkerList(folder);
-        rollouts = new StoredJson<>(folder.resolve("rollout.json"), RolloutState.class);
+        rolloutState = new StoredJson<>(folder.resolve("rollout.json"), RolloutState.class);
         ledger = new StoredJson<>(folder.resolve("parts.json"), PartLedger.class);
         this.programs = programs;
     }
@@ -41,30 +41,30 @@ public final class FleetStore implements FleetFacts {
      * {@code AION_SERVICES_DIR}.
      */
     public FleetStore(Path folder) {
-        this(folder, new Programs(folder.resolve("..").normalize(), folder));
+        this(folder, new ProgramSnapshots(folder.resolve("..").normalize(), folder));
     }
 
     WorkerList workerList() {
         return workers;
     }
 
-    StoredJson<RolloutState> rollouts() {
-        return rollouts;
+    StoredJson<RolloutState> rolloutState() {
+        return rolloutState;
     }
 
     StoredJson<PartLedger> ledger() {
         return ledger;
     }
 
-    Programs programs() {
+    ProgramSnapshots programs() {
         return programs;
     }
 
     @Override
     public void reload() {
-        workers.read();
-        rollouts.synchronize();
-        ledger.synchronize();
+        workers.reload();
+        rolloutState.writeOrReload();
+        ledger.writeOrReload();
     }
 
     @Override
@@ -73,13 +73,13 @@ public final class FleetStore implements FleetFacts {
     }
 
     @Override
-    public Set<String> joined() {
-        return workers.joined();
+    public Set<String> joinedDevices() {
+        return workers.joinedDevices();
     }
 
     @Override
     public boolean isRolledBack() {
-        return rollouts.get() instanceof RolloutState state && state.rolledBack();
+        return rolloutState.get() instanceof RolloutState state && state.wasRolledBack();
     }
 
     @Override
@@ -91,16 +91,16 @@ public final class FleetStore implements FleetFacts {
 
     @Override
     public void clearRollback(byte[] content) {
-        rolledBackState(content).ifPresent(state -> rollouts.replace(state, state.withoutRollout(state.earlier())));
+        rolledBackState(content).ifPresent(state -> rolloutState.replace(state, state.withoutRollout(state.earlier())));
     }
 
     @Override
     public ParsedFile pinPrograms(
-            ParsedFile next, ParsedFile inEffect, String name, Function<byte[], SplitFile> parse) {
-        return MissingPins.complete(next, inEffect, programs, name, parse);
+            ParsedFile next, ParsedFile inEffect, String fileName, Function<byte[], SplitFile> parse) {
+        return MissingPins.addTo(next, inEffect, programs, fileName, parse);
     }
 
     private Optional<RolloutState> rolledBackState(byte[] content) {
-        return Optional.ofNullable(rollouts.get()).filter(state -> state.hasRolledBack(content));
+        return Optional.ofNullable(rolloutState.get()).filter(state -> state.matchesRolledBackTarget(content));
     }
 }

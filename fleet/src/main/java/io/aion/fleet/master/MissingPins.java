@@ -1,9 +1,9 @@
 package io.aion.fleet.master;
 
 import io.aion.fleet.desired.ParsedFile;
-import io.aion.fleet.programs.Programs;
-import io.aion.fleet.programs.Programs.PinMode;
-import io.aion.fleet.programs.Programs.PinnedText;
+import io.aion.fleet.programs.ProgramSnapshots;
+import io.aion.fleet.programs.ProgramSnapshots.PinMode;
+import io.aion.fleet.programs.ProgramSnapshots.PinnedText;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.ProgramFolders;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Adds pins to a services.yml that did not pass through {@link ProgramApply}. A pin is a comment line that records
+ * Adds pins to a services.yml that did not pass through {@link ProgramApplier}. A pin is a comment line that records
  * which version of a program folder the master delivers to its worker devices.
  */
 final class MissingPins {
@@ -33,31 +33,31 @@ final class MissingPins {
      * @param inEffect the running file. Its pins are kept if the text is the same, so that a restart does not deploy
      *     half-edited programs
      */
-    static ParsedFile complete(
-            ParsedFile file, ParsedFile inEffect, Programs programs, String name, Function<byte[], SplitFile> parse) {
+    static ParsedFile addTo(
+            ParsedFile file, ParsedFile inEffect, ProgramSnapshots programs, String fileName, Function<byte[], SplitFile> parse) {
         byte[] text = file.text();
         SplitFile split = file.split();
-        Map<String, Programs.FolderUser> folders = Programs.folders(split);
+        Map<String, ProgramSnapshots.FolderReference> folders = ProgramSnapshots.requiredFolders(split);
         Map<String, String> oldPins = ProgramPins.read(inEffect.text());
         Map<String, String> pins = ProgramPins.read(text);
         // The pin UPLOADED records the version of all files that `aionctl apply` has uploaded.
-        boolean newDelivery = pins.get(ProgramFolders.UPLOADED_FILES) instanceof String id
+        boolean hasNewUpload = pins.get(ProgramFolders.UPLOADED_FILES) instanceof String id
                 && !id.equals(oldPins.get(ProgramFolders.UPLOADED_FILES));
         // Same text and same uploaded files: keep the old pins, and pin only the folders that are newly in use.
-        if (!newDelivery && ProgramPins.equalIgnoringPins(text, inEffect.text())) {
+        if (!hasNewUpload && ProgramPins.equalIgnoringPins(text, inEffect.text())) {
             oldPins.keySet().retainAll(folders.keySet());
             oldPins.forEach(pins::putIfAbsent);
-            folders.keySet().removeAll(Programs.folders(inEffect.split()).keySet());
+            folders.keySet().removeAll(ProgramSnapshots.requiredFolders(inEffect.split()).keySet());
         }
         byte[] withOldPins = pins.equals(ProgramPins.read(text)) ? text : ProgramPins.replace(text, pins);
-        PinnedText pinned = programs.pin(withOldPins, folders, name, PinMode.STORE, oldPins.keySet());
-        SplitFile next = Arrays.equals(pinned.text(), text) ? split : parse.apply(pinned.text());
-        if (next.masterFile().isEmpty()) {
+        PinnedText pinned = programs.pin(withOldPins, folders, fileName, PinMode.STORE, oldPins.keySet());
+        SplitFile pinnedSplit = Arrays.equals(pinned.text(), text) ? split : parse.apply(pinned.text());
+        if (pinnedSplit.masterFile().isEmpty()) {
             return file; // The file no longer parses, because the pins make it too long.
         }
-        Map<String, DevicePart> parts = new LinkedHashMap<>(next.workerParts());
+        Map<String, DevicePart> parts = new LinkedHashMap<>(pinnedSplit.workerParts());
         parts.replaceAll((_, part) -> withPinErrors(part, pinned.faults()));
-        return new ParsedFile(pinned.text(), new SplitFile(next.masterFile(), next.masterText(), parts, next.faults()));
+        return new ParsedFile(pinned.text(), new SplitFile(pinnedSplit.masterFile(), pinnedSplit.masterText(), parts, pinnedSplit.faults()));
     }
 
     /** Replaces a worker's generated services.yml (its part) with the errors, if a folder that it needs has any. */

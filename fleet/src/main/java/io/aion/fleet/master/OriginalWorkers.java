@@ -42,23 +42,23 @@ public final class OriginalWorkers {
     /**
      * A connected worker.
      *
-     * @param sent the text of the part that it received last
+     * @param lastSentText the text of the part that it received last
      */
-    private record Session(String address, Connection connection, String sent, Map<String, Boolean> started) {}
+    private record WorkerSession(String address, Connection connection, String lastSentText, Map<String, Boolean> startedServices) {}
 
-    private final DesiredFile file;
+    private final DesiredFile desiredFile;
     private final WorkerList workers;
-    private final Map<String, Session> connected = new HashMap<>();
+    private final Map<String, WorkerSession> sessions = new HashMap<>();
     private String lastWarning = "";
 
-    public OriginalWorkers(DesiredFile file, FleetStore store) {
-        this.file = file;
+    public OriginalWorkers(DesiredFile desiredFile, FleetStore store) {
+        this.desiredFile = desiredFile;
         workers = store.workerList();
     }
 
     /** Returns the name by which these workers know this device. */
     public String masterName() {
-        String name = file.current().deviceName();
+        String name = desiredFile.current().deviceName();
         return name.isEmpty() ? "master" : name;
     }
 
@@ -70,9 +70,9 @@ public final class OriginalWorkers {
             connection.end(refusal.get());
             return;
         }
-        Session before = connected.put(name, new Session(address, connection, "", Map.of()));
-        if (before != null) {
-            before.connection().end("'" + name + "' has connected again");
+        WorkerSession previous = sessions.put(name, new WorkerSession(address, connection, "", Map.of()));
+        if (previous != null) {
+            previous.connection().end("'" + name + "' has connected again");
         }
         log.info("worker {} of the original has connected", name);
     }
@@ -83,17 +83,17 @@ public final class OriginalWorkers {
      */
     private Optional<String> register(String name, String address) {
         Optional<Worker> worker = Worker.ofOriginal(name, masterName());
-        List<Worker> registered = new ArrayList<>(workers.ofKind(true));
+        List<Worker> registered = new ArrayList<>(workers.whereRunsOriginal(true));
         if (worker.isEmpty()) {
             return Optional.of("NODE_NAME is not the name of a node");
         }
         if (name.equals(masterName())) {
             return Optional.of("'" + name + "' is the master, which runs its microservices itself; delete this worker");
         }
-        if (workers.ofKind(false).stream().anyMatch(other -> other.name().equals(name) && !other.removed())) {
+        if (workers.whereRunsOriginal(false).stream().anyMatch(other -> other.name().equals(name) && !other.removed())) {
             return Optional.of("a worker '" + name + "' has joined with its key, and keeps that name");
         }
-        if (connected.get(name) instanceof Session other && !other.address().equals(address)) {
+        if (sessions.get(name) instanceof WorkerSession other && !other.address().equals(address)) {
             return Optional.of("a worker '" + name + "' is connected from another address");
         }
         registered.removeIf(other -> other.name().equals(name));
@@ -101,14 +101,14 @@ public final class OriginalWorkers {
             return Optional.of("this master has " + MAX_WORKERS + " workers of the original, and takes no more");
         }
         registered.add(worker.get());
-        return write(registered);
+        return storeWorkers(registered);
     }
 
     /** Stores the list, and returns an error message if that fails. */
-    private Optional<String> write(List<Worker> registered) {
+    private Optional<String> storeWorkers(List<Worker> registered) {
         try {
-            workers.writeOriginal(registered);
-            file.syncWithFleet();
+            workers.replaceOriginal(registered);
+            desiredFile.syncWithFleet();
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("the master can't write its list of workers: " + e);
@@ -116,46 +116,46 @@ public final class OriginalWorkers {
     }
 
     /** Records which microservices a worker has started. */
-    public synchronized void report(Connection connection, Map<String, Boolean> started) {
-        connected.replaceAll((_, session) -> session.connection().equals(connection)
-                ? new Session(session.address(), connection, session.sent(), started)
+    public synchronized void recordStarted(Connection connection, Map<String, Boolean> startedServices) {
+        sessions.replaceAll((_, session) -> session.connection().equals(connection)
+                ? new WorkerSession(session.address(), connection, session.lastSentText(), startedServices)
                 : session);
     }
 
     /** Notes that a connection has ended. */
     public synchronized void leave(Connection connection) {
-        connected.values().removeIf(session -> session.connection().equals(connection));
+        sessions.values().removeIf(session -> session.connection().equals(connection));
     }
 
     /** Ends all connections. */
     public synchronized void disconnectAll(String reason) {
-        List<Session> all = List.copyOf(connected.values());
-        connected.clear();
-        all.forEach(session -> session.connection().end(reason));
+        List<WorkerSession> endedSessions = List.copyOf(sessions.values());
+        sessions.clear();
+        endedSessions.forEach(session -> session.connection().end(reason));
     }
 
     /** Sends changed parts to the connected workers, and removes disconnected workers that have nothing to run. */
-    public synchronized void deliver() {
-        List<Worker> registered = workers.ofKind(true);
-        for (String name : List.copyOf(connected.keySet())) {
+    public synchronized void deliverParts() {
+        List<Worker> registered = workers.whereRunsOriginal(true);
+        for (String name : List.copyOf(sessions.keySet())) {
             if (registered.stream().noneMatch(worker -> worker.name().equals(name))
-                    && connected.remove(name) instanceof Session replaced) {
+                    && sessions.remove(name) instanceof WorkerSession replaced) {
                 replaced.connection().end("a worker '" + name + "' has joined with its key, and takes that name");
-            } else if (connected.get(name) instanceof Session session
-                    && file.parts().get(name) instanceof DevicePart part
+            } else if (sessions.get(name) instanceof WorkerSession session
+                    && desiredFile.workerParts().get(name) instanceof DevicePart part
                     && part.errors().isEmpty()
-                    && !part.text().equals(session.sent())) {
+                    && !part.text().equals(session.lastSentText())) {
                 session.connection().send(part.file());
-                connected.put(
-                        name, new Session(session.address(), session.connection(), part.text(), session.started()));
+                sessions.put(
+                        name, new WorkerSession(session.address(), session.connection(), part.text(), session.startedServices()));
             }
         }
-        List<Worker> kept = registered.stream()
-                .filter(worker -> connected.containsKey(worker.name())
-                        || !isEmpty(file.parts().get(worker.name())))
+        List<Worker> remaining = registered.stream()
+                .filter(worker -> sessions.containsKey(worker.name())
+                        || !hasNothingToRun(desiredFile.workerParts().get(worker.name())))
                 .toList();
-        if (kept.size() < registered.size()) {
-            write(kept).ifPresent(this::warnOnce);
+        if (remaining.size() < registered.size()) {
+            storeWorkers(remaining).ifPresent(this::warnOnce);
         }
     }
 
@@ -163,20 +163,20 @@ public final class OriginalWorkers {
      * Returns which microservices each connected worker has started, by {@code NAME/ADDRESS}. These workers do not
      * report crashes.
      */
-    public synchronized Map<String, Map<String, Boolean>> started() {
-        Map<String, Map<String, Boolean>> all = new TreeMap<>();
-        connected.forEach((name, session) -> all.put(name + "/" + session.address(), session.started()));
-        return all;
+    public synchronized Map<String, Map<String, Boolean>> startedServices() {
+        Map<String, Map<String, Boolean>> byWorker = new TreeMap<>();
+        sessions.forEach((name, session) -> byWorker.put(name + "/" + session.address(), session.startedServices()));
+        return byWorker;
     }
 
     /** Returns the status of all registered workers. */
     public synchronized List<WorkerStatus> status() {
-        return workers.ofKind(true).stream()
+        return workers.whereRunsOriginal(true).stream()
                 .map(worker -> {
-                    DevicePart part = file.parts().get(worker.name());
-                    int count = part == null ? 0 : part.file().microservices().size();
+                    DevicePart part = desiredFile.workerParts().get(worker.name());
+                    int microserviceCount = part == null ? 0 : part.file().microservices().size();
                     return decide(worker, part)
-                            .status(worker.name(), count, "it runs the original AION")
+                            .toStatus(worker.name(), microserviceCount, "it runs the original AION")
                             .asOriginal();
                 })
                 .toList();
@@ -184,7 +184,7 @@ public final class OriginalWorkers {
 
     /** Returns a worker's state, the reason for that state, and whether its part is due to be sent. */
     private Decision decide(Worker worker, @Nullable DevicePart part) {
-        Session session = connected.get(worker.name());
+        WorkerSession session = sessions.get(worker.name());
         if (part == null || !part.errors().isEmpty()) {
             String reason = part == null
                     ? "services.yml here has errors, or does not exist"
@@ -195,25 +195,25 @@ public final class OriginalWorkers {
             return new Decision(
                     State.AWAY, "it can connect only while aion.service-broker.original.address is set", false);
         }
-        if (!part.text().equals(session.sent())) {
+        if (!part.text().equals(session.lastSentText())) {
             return new Decision(State.PENDING, "", true);
         }
-        return isEmpty(part)
+        return hasNothingToRun(part)
                 ? new Decision(State.UNUSED, "no targetNode names it", false)
                 : new Decision(State.CURRENT, "", false);
     }
 
-    private static boolean isEmpty(@Nullable DevicePart part) {
+    private static boolean hasNothingToRun(@Nullable DevicePart part) {
         return part != null
                 && part.errors().isEmpty()
                 && part.file().microservices().isEmpty();
     }
 
     /** Suppresses repeats, because a refused worker restarts and reconnects continually. */
-    private void warnOnce(String line) {
-        if (!line.equals(lastWarning)) {
-            lastWarning = line;
-            log.warn("{}", line);
+    private void warnOnce(String message) {
+        if (!message.equals(lastWarning)) {
+            lastWarning = message;
+            log.warn("{}", message);
         }
     }
 }

@@ -25,7 +25,7 @@ record PartLedger(Map<String, List<SentPart>> given, Set<String> held, String fi
      * sends nothing to an offline worker. It runs an older part only if it refused newer ones or was restored from a
      * backup. A short history therefore suffices.
      */
-    private static final int MAX_PARTS = 20;
+    private static final int MAX_PARTS_PER_WORKER = 20;
 
     /**
      * A part that was sent.
@@ -41,9 +41,9 @@ record PartLedger(Map<String, List<SentPart>> given, Set<String> held, String fi
                 .findFirst();
     }
 
-    PartLedger with(String worker, SentPart part) {
-        List<SentPart> before = given.getOrDefault(worker, List.of());
-        if (before.contains(part)) {
+    PartLedger withSentPart(String worker, SentPart part) {
+        List<SentPart> sentParts = given.getOrDefault(worker, List.of());
+        if (sentParts.contains(part)) {
             return this;
         }
         Map<String, List<SentPart>> next = new TreeMap<>(given);
@@ -51,15 +51,15 @@ record PartLedger(Map<String, List<SentPart>> given, Set<String> held, String fi
                 worker,
                 Stream.concat(
                                 Stream.of(part),
-                                before.stream().filter(old -> !old.version().equals(part.version())))
-                        .limit(MAX_PARTS)
+                                sentParts.stream().filter(old -> !old.version().equals(part.version())))
+                        .limit(MAX_PARTS_PER_WORKER)
                         .toList());
         return new PartLedger(next, held, first);
     }
 
-    PartLedger withHold(String worker, boolean holds) {
+    PartLedger withHold(String worker, boolean isHeld) {
         Set<String> next = new TreeSet<>(held);
-        if (holds) {
+        if (isHeld) {
             next.add(worker);
         } else {
             next.remove(worker);
@@ -67,7 +67,7 @@ record PartLedger(Map<String, List<SentPart>> given, Set<String> held, String fi
         return new PartLedger(given, next, first);
     }
 
-    PartLedger withFirst(String worker) {
+    PartLedger withFirstWorker(String worker) {
         return new PartLedger(given, held, worker);
     }
 }

@@ -24,7 +24,7 @@ public final class ProgramSweeper implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ProgramSweeper.class);
 
-    private static final Duration INTERVAL = Duration.ofMinutes(10);
+    private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(10);
 
     /**
      * Younger versions are kept even if unused. A version is stored before a revision refers to it, and an interrupted
@@ -32,7 +32,7 @@ public final class ProgramSweeper implements AutoCloseable {
      */
     private static final Duration MIN_AGE = Duration.ofDays(1);
 
-    private final DesiredFile file;
+    private final DesiredFile desiredFile;
     private final FleetStore store;
     private final BooleanSupplier isLeader;
     private final Clock clock;
@@ -43,8 +43,8 @@ public final class ProgramSweeper implements AutoCloseable {
      *
      * @param isLeader whether this is the active service broker
      */
-    public ProgramSweeper(DesiredFile file, FleetStore store, BooleanSupplier isLeader, Clock clock) {
-        this.file = file;
+    public ProgramSweeper(DesiredFile desiredFile, FleetStore store, BooleanSupplier isLeader, Clock clock) {
+        this.desiredFile = desiredFile;
         this.store = store;
         this.isLeader = isLeader;
         this.clock = clock;
@@ -58,7 +58,7 @@ public final class ProgramSweeper implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                Thread.sleep(INTERVAL);
+                Thread.sleep(SWEEP_INTERVAL);
                 try {
                     sweep();
                 } catch (IOException e) {
@@ -71,24 +71,24 @@ public final class ProgramSweeper implements AutoCloseable {
     }
 
     void sweep() throws IOException {
-        if (!isLeader.getAsBoolean() || !file.known()) {
+        if (!isLeader.getAsBoolean() || !desiredFile.isLoaded()) {
             return;
         }
-        Set<String> ids = new HashSet<>(ProgramPins.read(file.text()).values());
-        for (Revision revision : file.revisions()) {
-            file.revision(revision.id())
-                    .ifPresent(text -> ids.addAll(ProgramPins.read(text).values()));
+        Set<String> usedIds = new HashSet<>(ProgramPins.read(desiredFile.validText()).values());
+        for (Revision revision : desiredFile.revisions()) {
+            desiredFile.revisionText(revision.id())
+                    .ifPresent(text -> usedIds.addAll(ProgramPins.read(text).values()));
         }
         // A roll-out can roll back to a file that is older than all revisions, so also keep every ID in the roll-out's
         // state file.
-        Path rollout = store.rollouts().path();
-        if (Files.exists(rollout)) {
+        Path rolloutFile = store.rolloutState().path();
+        if (Files.exists(rolloutFile)) {
             ProgramPins.VERSION_ID
-                    .matcher(Files.readString(rollout, StandardCharsets.ISO_8859_1))
+                    .matcher(Files.readString(rolloutFile, StandardCharsets.ISO_8859_1))
                     .results()
-                    .forEach(id -> ids.add(id.group()));
+                    .forEach(id -> usedIds.add(id.group()));
         }
-        store.programs().sweep(ids, clock.instant().minus(MIN_AGE));
+        store.programs().sweep(usedIds, clock.instant().minus(MIN_AGE));
     }
 
     @Override

@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
  * workers at a time. The dry run replays one worker's logged kanban through the changed rules.
  *
  * @param worker the worker whose log is replayed
- * @param changed the changed microservices to test
- * @param rewires whether the change alters the set of microservices, their routes or their intervals
+ * @param changedServices the changed microservices to test
+ * @param isRewired whether the change alters the set of microservices, their routes or their intervals
  */
-record StepTrial(String worker, Set<String> changed, boolean rewires, Future<TrialResult> result) {
+record StepTrial(String worker, Set<String> changedServices, boolean isRewired, Future<TrialResult> result) {
 
     /**
      * Starts a dry run on one worker of the current step. That worker must be connected and run a changed rule or
@@ -31,28 +31,28 @@ record StepTrial(String worker, Set<String> changed, boolean rewires, Future<Tri
      * @param changes the changes to each worker's share of services.yml, by worker name
      */
     static Optional<StepTrial> start(
-            LogTrials trials,
+            TrialStarter trials,
             RolloutState state,
             Rollout rollout,
             List<AffectedWorker> workers,
-            Map<String, PartChanges.Entry> changes) {
-        List<String> step = rollout.step().devices();
-        List<PartChanges.Entry> entries =
-                step.stream().filter(changes::containsKey).map(changes::get).toList();
+            Map<String, PartChanges.WorkerChange> changes) {
+        List<String> stepWorkers = rollout.currentStep().devices();
+        List<PartChanges.WorkerChange> stepChanges =
+                stepWorkers.stream().filter(changes::containsKey).map(changes::get).toList();
         return workers.stream()
-                .filter(one -> one.changed() && one.connected() && step.contains(one.name()))
+                .filter(worker -> worker.hasNewPart() && worker.isAvailable() && stepWorkers.contains(worker.name()))
                 .map(AffectedWorker::name)
-                .filter(name -> changes.get(name) instanceof PartChanges.Entry entry && changesReadyMade(entry))
+                .filter(name -> changes.get(name) instanceof PartChanges.WorkerChange entry && changesReadyMade(entry))
                 .findFirst()
                 .map(name -> new StepTrial(
                         name,
-                        entries.stream().flatMap(one -> one.toTry().stream()).collect(Collectors.toSet()),
-                        entries.stream().anyMatch(one -> one.change().rewires()),
+                        stepChanges.stream().flatMap(entry -> entry.servicesToTest().stream()).collect(Collectors.toSet()),
+                        stepChanges.stream().anyMatch(entry -> entry.change().changesWiring()),
                         trials.start(name, state.target(), state.earlier().revision(), rollout.startedAt())));
     }
 
-    private static boolean changesReadyMade(PartChanges.Entry entry) {
-        return entry.toTry().stream()
+    private static boolean changesReadyMade(PartChanges.WorkerChange entry) {
+        return entry.servicesToTest().stream()
                 .flatMap(name -> entry.change().after().microservice(name).stream())
                 .anyMatch(service -> service.readyMade().isPresent());
     }
@@ -60,7 +60,7 @@ record StepTrial(String worker, Set<String> changed, boolean rewires, Future<Tri
     TrialVerdict verdict() {
         return switch (result.state()) {
             case RUNNING -> TrialVerdict.running(worker);
-            case SUCCESS -> TrialVerdict.of(worker, result.resultNow(), changed, rewires);
+            case SUCCESS -> TrialVerdict.of(worker, result.resultNow(), changedServices, isRewired);
             case FAILED ->
                 TrialVerdict.failed(worker, String.valueOf(result.exceptionNow().getMessage()));
             case CANCELLED -> TrialVerdict.NONE;

@@ -26,39 +26,39 @@ import org.jspecify.annotations.Nullable;
  * <p>If the changed microservices get no messages (the phase {@code UNTRIED}), this class starts a dry run, or "trial",
  * on logged messages. Once the microservices have processed messages, the phase is {@code WATCHING}.
  *
- * <p>Time is counted in slots. A slot is the minimum duration of a step divided by {@link ActivityHistory#STEP_SLOTS},
+ * <p>Time is counted in slots. A slot is the minimum duration of a step divided by {@link ActivityHistory#MIN_STEP_SLOTS},
  * which gives 5 s by default. A restart resets the step's timer.
  */
 final class StepWatch {
 
     /** Limits the evaluations, because a hundred workers report far more often than a verdict can change. */
-    private static final int VERDICTS_PER_SLOT = 5;
+    private static final int EVALUATIONS_PER_SLOT = 5;
 
     private final WorkerActivity activity;
-    private final LogTrials trials;
+    private final TrialStarter trials;
     private final long slotNanos;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoClock;
     private StepVerdict verdict = StepVerdict.NONE;
-    private long evaluatedAt;
+    private long evaluatedAtNanos;
     /** When the verdict began to show a regression. While it shows none, this is the time of the last evaluation. */
-    private long worseSince;
+    private long regressionSinceNanos;
 
     private @Nullable StepTimer timer;
     private @Nullable StepTrial trial;
 
     /** The current step and phase, with their start time. */
-    private record StepTimer(List<String> devices, Phase phase, long since) {}
+    private record StepTimer(List<String> devices, Phase phase, long startNanos) {}
 
-    StepWatch(WorkerActivity activity, LogTrials trials, long slotNanos, LongSupplier nanos) {
+    StepWatch(WorkerActivity activity, TrialStarter trials, long slotNanos, LongSupplier nanoClock) {
         this.activity = activity;
         this.trials = trials;
         this.slotNanos = slotNanos;
-        this.nanos = nanos;
+        this.nanoClock = nanoClock;
     }
 
     /** Returns whether it is time to call {@link #evaluate}. */
     boolean isDue() {
-        return timer == null || nanos.getAsLong() - evaluatedAt >= slotNanos / VERDICTS_PER_SLOT;
+        return timer == null || nanoClock.getAsLong() - evaluatedAtNanos >= slotNanos / EVALUATIONS_PER_SLOT;
     }
 
     /** Returns the roll-out after its next transition, or an equal one if the step continues. */
@@ -66,35 +66,35 @@ final class StepWatch {
             RolloutState state,
             Rollout rollout,
             List<AffectedWorker> workers,
-            Map<String, PartChanges.Entry> changes,
-            Instant time) {
-        evaluatedAt = nanos.getAsLong();
-        List<String> step = rollout.step().devices();
+            Map<String, PartChanges.WorkerChange> changes,
+            Instant now) {
+        evaluatedAtNanos = nanoClock.getAsLong();
+        List<String> stepWorkers = rollout.currentStep().devices();
         Phase phase = RolloutPlan.phase(rollout, workers);
-        if (timer == null || timer.phase() != phase || !timer.devices().equals(step)) {
-            timer = new StepTimer(step, phase, evaluatedAt);
+        if (timer == null || timer.phase() != phase || !timer.devices().equals(stepWorkers)) {
+            timer = new StepTimer(stepWorkers, phase, evaluatedAtNanos);
             cancelTrial();
         }
-        long slots = (evaluatedAt - timer.since()) / slotNanos;
-        if (trial == null && rollout.active() && phase == Phase.UNTRIED && slots >= ActivityHistory.STEP_SLOTS) {
+        long elapsedSlots = (evaluatedAtNanos - timer.startNanos()) / slotNanos;
+        if (trial == null && rollout.active() && phase == Phase.UNTRIED && elapsedSlots >= ActivityHistory.MIN_STEP_SLOTS) {
             trial = StepTrial.start(trials, state, rollout, workers, changes).orElse(null);
         }
-        worseSince = verdict.worse() ? worseSince : evaluatedAt;
+        regressionSinceNanos = verdict.hasRegression() ? regressionSinceNanos : evaluatedAtNanos;
         verdict = activity.compare(state, rollout, changes);
         // Long after the change, rates and handling times differ for unrelated reasons, so only failures count. That
         // applies in two cases: all steps have passed or were skipped (accepted), or the step has had no kanban for too
         // long.
-        if (rollout.accepted() || hasTimedOut()) {
+        if (rollout.wasAccepted() || hasTimedOut()) {
             verdict = verdict.onlyFailures(changes.values().stream()
-                    .flatMap(entry -> entry.toTry().stream())
+                    .flatMap(entry -> entry.servicesToTest().stream())
                     .collect(Collectors.toSet()));
         }
-        Rollout next = activity.upgradeFault(changes)
-                .map(fault -> rollout.ended(Rollout.State.STOPPED, verdict, fault, time))
-                .orElseGet(() -> RolloutPlan.next(
-                        rollout, workers, verdict, slots, (evaluatedAt - worseSince) / slotNanos, time));
+        Rollout next = activity.upgradeFailure(changes)
+                .map(fault -> rollout.ended(Rollout.State.STOPPED, verdict, fault, now))
+                .orElseGet(() -> RolloutPlan.advance(
+                        rollout, workers, verdict, elapsedSlots, (evaluatedAtNanos - regressionSinceNanos) / slotNanos, now));
         if (next.equals(rollout)) {
-            next = RolloutPlan.afterTrial(rollout, workers, verdict, trialVerdict(), time);
+            next = RolloutPlan.afterTrial(rollout, workers, verdict, trialVerdict(), now);
         }
         if (!next.equals(rollout)) {
             timer = null;
@@ -116,12 +116,12 @@ final class StepWatch {
     Duration timeLeft() {
         return timer != null && timer.phase() == Phase.WATCHING
                 ? Duration.ofNanos(
-                        Math.max(0, timer.since() + ActivityHistory.STEP_SLOTS * slotNanos - nanos.getAsLong()))
+                        Math.max(0, timer.startNanos() + ActivityHistory.MIN_STEP_SLOTS * slotNanos - nanoClock.getAsLong()))
                 : Duration.ZERO;
     }
 
     /** Returns whether neither live kanban nor a dry run has decided the step within its maximum duration. */
-    boolean staysUntried() {
+    boolean isUntestedTooLong() {
         return hasTimedOut() && trialVerdict().outcome() != Outcome.RUNNING;
     }
 
@@ -142,6 +142,6 @@ final class StepWatch {
     private boolean hasTimedOut() {
         return timer != null
                 && timer.phase() == Phase.UNTRIED
-                && nanos.getAsLong() - timer.since() >= ActivityHistory.MAX_STEP_SLOTS * slotNanos;
+                && nanoClock.getAsLong() - timer.startNanos() >= ActivityHistory.MAX_STEP_SLOTS * slotNanos;
     }
 }

@@ -25,8 +25,8 @@ final class StoredJson<T> {
     private final Class<T> type;
     private volatile @Nullable T value;
     private byte[] lastContent = {};
-    private boolean dirty;
-    private boolean failing;
+    private boolean isDirty;
+    private boolean isFailureLogged;
 
     StoredJson(Path file, Class<T> type) {
         this.file = file;
@@ -54,19 +54,19 @@ final class StoredJson<T> {
             return false;
         }
         value = next;
-        dirty = true;
-        synchronize();
+        isDirty = true;
+        writeOrReload();
         return true;
     }
 
     /** Writes a pending value, or else reloads the file, which another service broker may have changed. */
-    synchronized void synchronize() {
+    synchronized void writeOrReload() {
         try {
-            if (dirty) {
+            if (isDirty) {
                 byte[] content = JsonMapper.shared().writeValueAsBytes(value);
                 AtomicFile.shared(file).write(content);
                 lastContent = content;
-                dirty = false;
+                isDirty = false;
             } else {
                 byte[] content = Files.readAllBytes(file);
                 if (!Arrays.equals(content, lastContent)) {
@@ -74,15 +74,15 @@ final class StoredJson<T> {
                     lastContent = content;
                 }
             }
-            failing = false;
+            isFailureLogged = false;
         } catch (NoSuchFileException e) {
             log.trace("{} does not exist so far", file);
         } catch (IOException | JacksonException e) {
-            if (!failing) {
+            if (!isFailureLogged) {
                 log.error(
-                        "{} can't be {}, so a restart forgets it: {}", file, dirty ? "written" : "read", e.toString());
+                        "{} can't be {}, so a restart forgets it: {}", file, isDirty ? "written" : "read", e.toString());
             }
-            failing = true;
+            isFailureLogged = true;
         }
     }
 }

@@ -27,8 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class TrialRunner {
 
     private static final Logger log = LoggerFactory.getLogger(TrialRunner.class);
-    private static final long KEEP_ALIVE_MILLIS = 500;
-    private static final int LAST_LINES = 20;
+    private static final long KEEP_ALIVE_INTERVAL_MILLIS = 500;
+    private static final int MAX_OUTPUT_LINES = 20;
     private static final String RESULT_PREFIX = "{\"result\":";
 
     /** Receives the events of a dry run. */
@@ -45,18 +45,18 @@ public final class TrialRunner {
     private final Path aionctl;
     private final Path home;
     private final Path servicesDir;
-    private final Supplier<String> address;
+    private final Supplier<String> aionUrl;
 
     /**
      * Creates a runner.
      *
-     * @param address provides the loopback URL of this AION
+     * @param aionUrl provides the loopback URL of this AION
      */
-    public TrialRunner(Path aionctl, Path home, Path servicesDir, Supplier<String> address) {
+    public TrialRunner(Path aionctl, Path home, Path servicesDir, Supplier<String> aionUrl) {
         this.aionctl = aionctl.toAbsolutePath();
         this.home = home.toAbsolutePath();
         this.servicesDir = servicesDir;
-        this.address = address;
+        this.aionUrl = aionUrl;
     }
 
     /** Returns why this installation cannot start a dry run, or empty if it can. */
@@ -70,37 +70,37 @@ public final class TrialRunner {
     /**
      * Runs a dry run to completion. The process never outlives this call.
      *
-     * @param file the changed {@code services.yml}. It may hold secrets, so it is passed through a pipe
+     * @param servicesYaml the changed {@code services.yml}. It may hold secrets, so it is passed through a pipe
      * @param options the options for {@code aionctl try}
      */
-    public void run(byte[] file, List<String> options, Listener listener) throws IOException, InterruptedException {
+    public void run(byte[] servicesYaml, List<String> options, Listener listener) throws IOException, InterruptedException {
         Process process = start(options);
         BlockingQueue<String> lines = new ArrayBlockingQueue<>(16);
-        Thread pump = Thread.ofVirtual().name("trial").start(() -> pumpStreams(process, file, lines));
+        Thread pumpThread = Thread.ofVirtual().name("trial").start(() -> pumpStreams(process, servicesYaml, lines));
         try {
             // Lines of JSON are events. Keep the most recent other lines, to explain a failure.
-            Deque<String> output = new ArrayDeque<>();
-            while (pump.isAlive() || !lines.isEmpty()) {
-                String line = lines.poll(KEEP_ALIVE_MILLIS, TimeUnit.MILLISECONDS);
+            Deque<String> recentOutput = new ArrayDeque<>();
+            while (pumpThread.isAlive() || !lines.isEmpty()) {
+                String line = lines.poll(KEEP_ALIVE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
                 if (line == null || line.startsWith("{")) {
                     listener.onEvent(line == null ? "" : line);
                     if (line != null && line.startsWith(RESULT_PREFIX)) {
                         return;
                     }
-                } else if (output.add(line.replaceFirst("^aionctl: ", "")) && output.size() > LAST_LINES) {
-                    output.remove();
+                } else if (recentOutput.add(line.replaceFirst("^aionctl: ", "")) && recentOutput.size() > MAX_OUTPUT_LINES) {
+                    recentOutput.remove();
                 }
             }
-            int code = process.waitFor();
+            int exitCode = process.waitFor();
             // Codes above 128 mean a signal. 137 is SIGKILL, which the kernel sends when memory runs out.
-            String reason = code > 128 || output.isEmpty()
-                    ? "the trial ended with exit code " + code + (code == 137 ? "; is the device short of memory?" : "")
-                    : String.join("\n", output);
+            String reason = exitCode > 128 || recentOutput.isEmpty()
+                    ? "the trial ended with exit code " + exitCode + (exitCode == 137 ? "; is the device short of memory?" : "")
+                    : String.join("\n", recentOutput);
             listener.onEvent(JsonMapper.shared().writeValueAsString(Map.of("failure", reason)));
         } finally {
             // Killing is safe: the dry run's sandbox cleans itself up when aionctl exits.
             process.destroyForcibly();
-            pump.interrupt();
+            pumpThread.interrupt();
         }
     }
 
@@ -111,24 +111,24 @@ public final class TrialRunner {
         command.addAll(options);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.directory((Files.isDirectory(servicesDir) ? servicesDir : home).toFile());
-        Map<String, String> variables = builder.environment();
+        Map<String, String> environment = builder.environment();
         // Remove inherited overrides, so that aionctl takes its token and all addresses from the two variables below.
-        variables.keySet().removeAll(List.of("AION_TOKEN_FILE", "AION_STATUS_URL", "AION_LOG_URL"));
-        variables.put("AION_HOME", home.toString());
-        variables.put("AION_URL", address.get());
+        environment.keySet().removeAll(List.of("AION_TOKEN_FILE", "AION_STATUS_URL", "AION_LOG_URL"));
+        environment.put("AION_HOME", home.toString());
+        environment.put("AION_URL", aionUrl.get());
         // Keep aionctl's JVM from creating a class data archive, because it is killed before it could write one.
-        variables.put("XDG_CACHE_HOME", "/dev/null");
+        environment.put("XDG_CACHE_HOME", "/dev/null");
         return builder.start();
     }
 
-    private static void pumpStreams(Process process, byte[] file, BlockingQueue<String> lines) {
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(file);
+    private static void pumpStreams(Process process, byte[] servicesYaml, BlockingQueue<String> lines) {
+        try (OutputStream stdin = process.getOutputStream()) {
+            stdin.write(servicesYaml);
         } catch (IOException e) {
             log.debug("aionctl has not read the file, and will say why: {}", e.toString());
         }
-        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = out.readLine(); line != null; line = out.readLine()) {
+        try (BufferedReader stdout = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = stdout.readLine(); line != null; line = stdout.readLine()) {
                 lines.put(line);
             }
         } catch (IOException | InterruptedException e) {

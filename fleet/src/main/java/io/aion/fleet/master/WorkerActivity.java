@@ -31,29 +31,29 @@ import java.util.stream.Collectors;
 final class WorkerActivity {
 
     private final long slotNanos;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoClock;
     private final Map<String, ActivityHistory> histories = new TreeMap<>();
-    private Map<String, WorkerReport> connected = Map.of();
+    private Map<String, WorkerReport> latestReports = Map.of();
 
     /**
      * Creates an empty history.
      *
      * @param slotNanos the length of a slot of {@link ActivityHistory}
      */
-    WorkerActivity(long slotNanos, LongSupplier nanos) {
+    WorkerActivity(long slotNanos, LongSupplier nanoClock) {
         this.slotNanos = slotNanos;
-        this.nanos = nanos;
+        this.nanoClock = nanoClock;
     }
 
     /** Records the reports of all connected workers. */
-    void add(Map<String, WorkerReport> reports) {
-        connected = reports;
-        long slot = slot();
-        reports.forEach((name, report) -> history(name).add(slot, report.file().version(), report.health()));
+    void recordReports(Map<String, WorkerReport> reports) {
+        latestReports = reports;
+        long slot = currentSlot();
+        reports.forEach((name, report) -> historyOf(name).add(slot, report.file().version(), report.health()));
     }
 
     /** Forgets the history of every worker that is not in the set. */
-    void retain(Set<String> workers) {
+    void retainOnly(Set<String> workers) {
         histories.keySet().retainAll(workers);
     }
 
@@ -64,17 +64,17 @@ final class WorkerActivity {
     /**
      * Describes a worker that the roll-out changes.
      *
-     * @param entry the worker's new version, and the microservices that must process messages to test it
-     * @param held whether the master currently sends this worker no new version
-     * @param first whether the operator wants this worker in the first step
+     * @param change the worker's new version, and the microservices that must process messages to test it
+     * @param isHeld whether the master currently sends this worker no new version
+     * @param isPreferredFirst whether the operator wants this worker in the first step
      */
-    AffectedWorker affected(String name, PartChanges.Entry entry, boolean held, boolean first) {
-        WorkerReport report = connected.get(name);
-        ActivityHistory history = history(name);
-        boolean changed = history.version().equals(entry.version());
+    AffectedWorker describeAffected(String name, PartChanges.WorkerChange change, boolean isHeld, boolean isPreferredFirst) {
+        WorkerReport report = latestReports.get(name);
+        ActivityHistory history = historyOf(name);
+        boolean runsNewVersion = history.version().equals(change.newVersion());
         // An empty version during an upgrade means that the worker is restarting into the new AION. Count the worker as
         // changed. Otherwise the roll-out would move on and give further workers an untested version.
-        boolean upgrading = entry.change().upgrades() && history.version().isEmpty();
+        boolean isUpgrading = change.change().changesAionVersion() && history.version().isEmpty();
         // Second argument (can the worker help to test now?): it reports and is not upgrading. If it runs the new
         // version, it must also send metrics. If not, it must not be held.
         //
@@ -82,28 +82,28 @@ final class WorkerActivity {
         // and has not refused this version.
         return new AffectedWorker(
                 name,
-                report != null && !upgrading && !(changed ? history.lacksMetrics(slot()) : held),
-                held,
-                first,
+                report != null && !isUpgrading && !(runsNewVersion ? history.lacksMetrics(currentSlot()) : isHeld),
+                isHeld,
+                isPreferredFirst,
                 report != null
-                        && !held
+                        && !isHeld
                         && report.obeys()
-                        && !report.refusedVersion().equals(entry.version()),
-                changed || upgrading,
+                        && !report.refusedVersion().equals(change.newVersion()),
+                runsNewVersion || isUpgrading,
                 history.hasAlert(),
-                history.idle(),
-                entry.change().after().microservices().keySet(),
-                entry.toTry().stream()
+                history.isIdle(),
+                change.change().after().microservices().keySet(),
+                change.servicesToTest().stream()
                         .collect(Collectors.toMap(
                                 service -> service,
-                                service -> changed ? history.sinceChange(service) : Activity.NONE)));
+                                service -> runsNewVersion ? history.sinceChange(service) : Activity.NONE)));
     }
 
     /** Returns the reason if a worker has failed to upgrade to the AION version that comes with this change. */
-    Optional<String> upgradeFault(Map<String, PartChanges.Entry> changes) {
+    Optional<String> upgradeFailure(Map<String, PartChanges.WorkerChange> changes) {
         return changes.entrySet().stream()
-                .filter(worker -> worker.getValue().change().upgrades())
-                .flatMap(worker -> Optional.ofNullable(connected.get(worker.getKey()))
+                .filter(worker -> worker.getValue().change().changesAionVersion())
+                .flatMap(worker -> Optional.ofNullable(latestReports.get(worker.getKey()))
                         .flatMap(report -> report.file()
                                 .upgradeError(worker.getValue().change().after()))
                         .map(fault -> worker.getKey() + " " + fault)
@@ -115,27 +115,27 @@ final class WorkerActivity {
      * Compares the metrics of the changed workers with their baselines from before the change, and with the other
      * workers (the control group).
      */
-    StepVerdict compare(RolloutState state, Rollout rollout, Map<String, PartChanges.Entry> changes) {
-        List<ComparedWorker> changed = new ArrayList<>();
-        List<ComparedWorker> others = new ArrayList<>();
+    StepVerdict compare(RolloutState state, Rollout rollout, Map<String, PartChanges.WorkerChange> changes) {
+        List<ComparedWorker> changedWorkers = new ArrayList<>();
+        List<ComparedWorker> controlGroup = new ArrayList<>();
         histories.forEach((name, history) -> {
-            PartChanges.Entry entry = changes.get(name);
-            Map<String, Baseline> before = state.baselines().getOrDefault(name, Map.of());
-            if (entry == null || !rollout.evaluates(name)) {
-                others.add(new ComparedWorker(name, history, before, false));
-            } else if (history.version().equals(entry.version())) {
-                changed.add(
-                        new ComparedWorker(name, history, before, entry.change().rewires()));
+            PartChanges.WorkerChange entry = changes.get(name);
+            Map<String, Baseline> baselines = state.baselines().getOrDefault(name, Map.of());
+            if (entry == null || !rollout.shouldEvaluate(name)) {
+                controlGroup.add(new ComparedWorker(name, history, baselines, false));
+            } else if (history.version().equals(entry.newVersion())) {
+                changedWorkers.add(
+                        new ComparedWorker(name, history, baselines, entry.change().changesWiring()));
             }
         });
-        return StepVerdict.of(changed, others);
+        return StepVerdict.of(changedWorkers, controlGroup);
     }
 
-    private long slot() {
-        return Math.floorDiv(nanos.getAsLong(), slotNanos);
+    private long currentSlot() {
+        return Math.floorDiv(nanoClock.getAsLong(), slotNanos);
     }
 
-    private ActivityHistory history(String worker) {
+    private ActivityHistory historyOf(String worker) {
         return histories.computeIfAbsent(worker, _ -> new ActivityHistory());
     }
 }

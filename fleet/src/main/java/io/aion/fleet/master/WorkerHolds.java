@@ -26,44 +26,44 @@ final class WorkerHolds {
 
     private static final Logger log = LoggerFactory.getLogger(WorkerHolds.class);
 
-    static final String UNKNOWN_PART = "a part that this master never made, as after a restore from a backup";
+    static final String UNKNOWN_PART_TEXT = "a part that this master never made, as after a restore from a backup";
 
     /**
      * The part that a worker should run after any roll-out.
      *
-     * @param release the version of the master's file
-     * @param part the text of the worker's part
+     * @param releaseVersion the version of the master's file
+     * @param partText the text of the worker's part
      */
-    record Target(String release, String part) {}
+    record TargetPart(String releaseVersion, String partText) {}
 
     /**
      * An unknown part on a worker.
      *
-     * @param found the worker's target when the master first saw this version
+     * @param targetWhenFound the worker's target when the master first saw this version
      */
-    private record UnknownPart(String version, Target found) {}
+    private record UnknownPart(String version, TargetPart targetWhenFound) {}
 
-    private final DesiredFile file;
+    private final DesiredFile desiredFile;
     private final StoredJson<PartLedger> ledgerFile;
-    private final Map<String, UnknownPart> unknown = new HashMap<>();
+    private final Map<String, UnknownPart> unknownParts = new HashMap<>();
 
-    WorkerHolds(DesiredFile file, StoredJson<PartLedger> ledgerFile) {
-        this.file = file;
+    WorkerHolds(DesiredFile desiredFile, StoredJson<PartLedger> ledgerFile) {
+        this.desiredFile = desiredFile;
         this.ledgerFile = ledgerFile;
     }
 
     /** Returns the ledger. If none is stored, as with an earlier AION version, rebuilds it from the revisions. */
     PartLedger ledger() {
-        if (ledgerFile.get() == null && !file.parts().isEmpty()) {
-            ledgerFile.replace(null, fromRevisions());
+        if (ledgerFile.get() == null && !desiredFile.workerParts().isEmpty()) {
+            ledgerFile.replace(null, rebuildLedger());
         }
         return Objects.requireNonNullElse(ledgerFile.get(), PartLedger.EMPTY);
     }
 
-    void store(PartLedger next) {
-        PartLedger before = ledgerFile.get();
-        if (!next.equals(Objects.requireNonNullElse(before, PartLedger.EMPTY))) {
-            ledgerFile.replace(before, next);
+    void storeLedger(PartLedger next) {
+        PartLedger current = ledgerFile.get();
+        if (!next.equals(Objects.requireNonNullElse(current, PartLedger.EMPTY))) {
+            ledgerFile.replace(current, next);
         }
     }
 
@@ -72,54 +72,54 @@ final class WorkerHolds {
      *
      * @param version the version of the unknown part; otherwise null
      */
-    void observe(String worker, @Nullable String version, Target target) {
+    void updateUnknownPart(String worker, @Nullable String version, TargetPart target) {
         if (version == null) {
-            unknown.remove(worker);
-        } else if (!(unknown.get(worker) instanceof UnknownPart seen
-                && seen.version().equals(version))) {
-            unknown.put(worker, new UnknownPart(version, target));
+            unknownParts.remove(worker);
+        } else if (!(unknownParts.get(worker) instanceof UnknownPart existing
+                && existing.version().equals(version))) {
+            unknownParts.put(worker, new UnknownPart(version, target));
         }
     }
 
     boolean runsUnknownPart(String worker) {
-        return unknown.containsKey(worker);
+        return unknownParts.containsKey(worker);
     }
 
     /**
      * Returns why the worker is held, or empty if it is not. A hold for an unknown part ends when the master's file has
      * changed since that part was found, and the change affects this worker's part.
      */
-    Optional<String> reason(String worker, Target target) {
+    Optional<String> holdReason(String worker, TargetPart target) {
         String releaseCommand = "aionctl device release " + worker;
         if (ledger().held().contains(worker)) {
             return Optional.of("a person holds it at its revision; to end that: " + releaseCommand);
         }
-        return Optional.ofNullable(unknown.get(worker))
-                .map(UnknownPart::found)
-                .filter(found ->
-                        found.release().equals(target.release()) || found.part().equals(target.part()))
-                .map(_ -> "it runs " + UNKNOWN_PART
+        return Optional.ofNullable(unknownParts.get(worker))
+                .map(UnknownPart::targetWhenFound)
+                .filter(original ->
+                        original.releaseVersion().equals(target.releaseVersion()) || original.partText().equals(target.partText()))
+                .map(_ -> "it runs " + UNKNOWN_PART_TEXT
                         + ". Apply the newer file here. Or, to give it its part of this file: " + releaseCommand);
     }
 
     /** Ends both kinds of hold. An unknown part is added to the ledger, so that it no longer counts as unknown. */
     void release(String worker) {
         PartLedger next = ledger().withHold(worker, false);
-        store(
-                unknown.remove(worker) instanceof UnknownPart part
-                        ? next.with(worker, new SentPart(part.version(), ""))
+        storeLedger(
+                unknownParts.remove(worker) instanceof UnknownPart part
+                        ? next.withSentPart(worker, new SentPart(part.version(), ""))
                         : next);
     }
 
-    private PartLedger fromRevisions() {
+    private PartLedger rebuildLedger() {
         PartLedger ledger = PartLedger.EMPTY;
         try {
-            for (Revision revision : file.revisions().reversed()) {
-                Map<String, DevicePart> parts = file.revision(revision.id())
-                        .map(text -> file.parseAccepted(text).workerParts())
+            for (Revision revision : desiredFile.revisions().reversed()) {
+                Map<String, DevicePart> parts = desiredFile.revisionText(revision.id())
+                        .map(text -> desiredFile.parseAccepted(text).workerParts())
                         .orElse(Map.of());
                 for (Map.Entry<String, DevicePart> part : parts.entrySet()) {
-                    ledger = ledger.with(
+                    ledger = ledger.withSentPart(
                             part.getKey(),
                             new SentPart(ContentHash.of(part.getValue().text()), revision.id()));
                 }

@@ -31,7 +31,7 @@ final class WorkerList {
     private byte[] lastContent = {};
     private String lastError = "";
     private volatile List<Worker> workers = List.of();
-    private volatile Set<String> joined = Set.of();
+    private volatile Set<String> joinedDevices = Set.of();
 
     WorkerList(Path folder) {
         file = folder.resolve("workers.json");
@@ -42,19 +42,19 @@ final class WorkerList {
     }
 
     /** Returns the workers that run aion-core if the argument is true, and all other workers if it is false. */
-    List<Worker> ofKind(boolean original) {
+    List<Worker> whereRunsOriginal(boolean runsOriginal) {
         return workers.stream()
-                .filter(worker -> worker.runsOriginal() == original)
+                .filter(worker -> worker.runsOriginal() == runsOriginal)
                 .toList();
     }
 
     /** Returns the names of all joined devices. Empty until the send-anything service has reported them. */
-    Set<String> joined() {
-        return joined;
+    Set<String> joinedDevices() {
+        return joinedDevices;
     }
 
     /** Reads the file, which another service broker may have written. */
-    synchronized void read() {
+    synchronized void reload() {
         try {
             byte[] content = Files.readAllBytes(file);
             if (Arrays.equals(content, lastContent)) {
@@ -73,24 +73,24 @@ final class WorkerList {
     }
 
     /** Replaces the joined workers. The aion-core workers stay, unless a joined worker has the same name. */
-    synchronized void write(Collection<Worker> next, Set<String> joinedNow) throws IOException {
-        joined = Set.copyOf(joinedNow);
-        write(next, ofKind(true));
+    synchronized void replaceJoined(Collection<Worker> joinedWorkers, Set<String> joinedNames) throws IOException {
+        joinedDevices = Set.copyOf(joinedNames);
+        replaceJoined(joinedWorkers, whereRunsOriginal(true));
     }
 
     /** Replaces the aion-core workers. */
-    synchronized void writeOriginal(Collection<Worker> next) throws IOException {
-        write(next, ofKind(false));
+    synchronized void replaceOriginal(Collection<Worker> originalWorkers) throws IOException {
+        replaceJoined(originalWorkers, whereRunsOriginal(false));
     }
 
-    private void write(Collection<Worker> changed, List<Worker> others) throws IOException {
+    private void replaceJoined(Collection<Worker> changed, List<Worker> others) throws IOException {
         Map<String, Worker> byName = new TreeMap<>();
         Stream.concat(others.stream(), changed.stream()).forEach(worker -> byName.put(worker.name(), worker));
-        Collection<Worker> next = byName.values();
-        if (!Set.copyOf(next).equals(Set.copyOf(workers))) {
+        Collection<Worker> merged = byName.values();
+        if (!Set.copyOf(merged).equals(Set.copyOf(workers))) {
             AtomicFile.shared(file)
-                    .write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(next));
-            read();
+                    .write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(merged));
+            reload();
         }
     }
 }

@@ -40,8 +40,8 @@ public record WorkerStatus(
         return new WorkerStatus(name, state, why, microservices, null, null, "", "", true);
     }
 
-    WorkerStatus withHealth(WorkerHealth last, Duration age) {
-        return new WorkerStatus(name, state, why, microservices, age.toMillis(), last, revision, aionVersion, original);
+    WorkerStatus withHealth(WorkerHealth lastHealth, Duration age) {
+        return new WorkerStatus(name, state, why, microservices, age.toMillis(), lastHealth, revision, aionVersion, original);
     }
 
     WorkerStatus withVersions(String newRevision, String newVersion) {
@@ -73,17 +73,17 @@ public record WorkerStatus(
     /**
      * A worker's state and the reason for it.
      *
-     * @param send whether to send the worker its part now
+     * @param shouldSend whether to send the worker its part now
      */
-    record Decision(State state, String why, boolean send) {
+    record Decision(State state, String reason, boolean shouldSend) {
 
         /** Creates a status without health or versions. The note, if any, is appended to the reason. */
-        WorkerStatus status(String name, int microservices, String note) {
+        WorkerStatus toStatus(String name, int microserviceCount, String note) {
             return new WorkerStatus(
                     name,
                     state.name().toLowerCase(Locale.ROOT),
-                    why.isEmpty() || note.isEmpty() ? why + note : why + "; " + note,
-                    microservices,
+                    reason.isEmpty() || note.isEmpty() ? reason + note : reason + "; " + note,
+                    microserviceCount,
                     null,
                     null,
                     "",
@@ -98,7 +98,7 @@ public record WorkerStatus(
      * @param part the desired part; null while the master has no valid file
      * @param version the hash of the part's text
      * @param report the worker's last report since this service broker started
-     * @param waiting whether a later step of a roll-out has a newer part for it
+     * @param isWaiting whether a later step of a roll-out has a newer part for it
      * @param holdReason why the worker is held; empty if it is not
      */
     static Decision decide(
@@ -106,41 +106,41 @@ public record WorkerStatus(
             @Nullable DevicePart part,
             String version,
             @Nullable WorkerReport report,
-            boolean waiting,
+            boolean isWaiting,
             String holdReason,
-            boolean connected) {
+            boolean isConnected) {
         if (worker.removed()) {
-            return noSend(State.REMOVED, "services.yml still needs it: join it again, or change targetNode");
+            return withoutSending(State.REMOVED, "services.yml still needs it: join it again, or change targetNode");
         }
         if (part == null) {
-            return noSend(State.HELD, "services.yml here has errors, or does not exist");
+            return withoutSending(State.HELD, "services.yml here has errors, or does not exist");
         }
         if (!part.errors().isEmpty()) {
-            Fault first = part.errors().getFirst();
-            return noSend(
+            Fault firstError = part.errors().getFirst();
+            return withoutSending(
                     State.HELD,
-                    "line " + first.line() + ": " + first.message()
-                            + (first.hint().isEmpty() ? "" : " (" + first.hint() + ")"));
+                    "line " + firstError.line() + ": " + firstError.message()
+                            + (firstError.hint().isEmpty() ? "" : " (" + firstError.hint() + ")"));
         }
-        boolean upToDate = report != null && report.file().version().equals(version);
-        boolean empty = part.file().microservices().isEmpty();
+        boolean isUpToDate = report != null && report.file().version().equals(version);
+        boolean hasNoMicroservices = part.file().microservices().isEmpty();
         if (!holdReason.isEmpty()) {
-            return noSend(connected ? State.HELD : State.AWAY, holdReason);
+            return withoutSending(isConnected ? State.HELD : State.AWAY, holdReason);
         }
-        if (report == null || !connected) {
-            return noSend(
+        if (report == null || !isConnected) {
+            return withoutSending(
                     State.AWAY,
-                    upToDate && !waiting ? "it has its part" : empty ? "" : "it gets its part when it is back");
+                    isUpToDate && !isWaiting ? "it has its part" : hasNoMicroservices ? "" : "it gets its part when it is back");
         }
-        if (upToDate) {
-            return noSend(waiting ? State.WAITING : State.CURRENT, "");
+        if (isUpToDate) {
+            return withoutSending(isWaiting ? State.WAITING : State.CURRENT, "");
         }
-        if (empty && !report.file().fromMaster()) {
-            return noSend(State.UNUSED, "no targetNode names it, so it keeps its own services.yml");
+        if (hasNoMicroservices && !report.file().fromMaster()) {
+            return withoutSending(State.UNUSED, "no targetNode names it, so it keeps its own services.yml");
         }
         // obeys() is whether the worker lets this master manage it.
         if (!report.obeys()) {
-            return noSend(
+            return withoutSending(
                     State.REFUSED,
                     "it takes no file from here now. To allow it, run there: aionctl device allow "
                             + worker.master().name() + " --manage");
@@ -154,7 +154,7 @@ public record WorkerStatus(
                 : new Decision(State.PENDING, "", true);
     }
 
-    private static Decision noSend(State state, String why) {
-        return new Decision(state, why, false);
+    private static Decision withoutSending(State state, String reason) {
+        return new Decision(state, reason, false);
     }
 }

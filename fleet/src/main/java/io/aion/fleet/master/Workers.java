@@ -50,46 +50,46 @@ public final class Workers {
      */
     private static final Duration ROSTER_TTL = Duration.ofSeconds(15);
 
-    private final DesiredFile file;
+    private final DesiredFile desiredFile;
     private final WorkerList workers;
     private final Clock clock;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoClock;
     private final WorkerHolds holds;
-    private final RolloutOwner rollouts;
-    private final Map<String, WorkerState> histories = new HashMap<>();
+    private final RolloutCoordinator rollouts;
+    private final Map<String, WorkerState> workerStates = new HashMap<>();
     private Roster roster = new Roster(Map.of(), Map.of(), Map.of());
-    private long rosterAt;
-    private boolean writeFailed;
+    private long rosterAtNanos;
+    private boolean hasWriteFailed;
 
     /**
      * The state of one worker. {@code part} is the file that it should run, {@code version} is that file's hash, and
-     * {@code assigned} is the hash of the part last handed out for delivery.
+     * {@code assignedVersion} is the hash of the part last handed out for delivery.
      */
     private static final class WorkerState {
         private @Nullable WorkerReport report;
         private @Nullable WorkerHealth health;
-        private long healthAt;
+        private long healthAtNanos;
         private @Nullable DevicePart part;
         private String version = "";
-        private String assigned = "";
-        private @Nullable Instant editedAt;
-        private String lastLogged = "";
+        private String assignedVersion = "";
+        private @Nullable Instant manuallyEditedAt;
+        private String lastLoggedStatus = "";
     }
 
     /**
      * Creates an instance without reports.
      *
      * @param trials evaluates a roll-out step that gets no kanban
-     * @param step the minimum duration of a roll-out step; zero sends each change to all workers at once
+     * @param minStepDuration the minimum duration of a roll-out step; zero sends each change to all workers at once
      * @param clock provides the timestamps of roll-outs and manual changes
-     * @param nanos a monotonic clock, like {@link System#nanoTime()}
+     * @param nanoClock a monotonic clock, like {@link System#nanoTime()}
      */
     public Workers(
-            DesiredFile file, FleetStore store, LogTrials trials, Duration step, Clock clock, LongSupplier nanos) {
-        this.nanos = nanos;
-        holds = new WorkerHolds(file, store.ledger());
-        rollouts = new RolloutOwner(file, store, holds, trials, step, clock, nanos);
-        this.file = file;
+            DesiredFile desiredFile, FleetStore store, TrialStarter trials, Duration minStepDuration, Clock clock, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        holds = new WorkerHolds(desiredFile, store.ledger());
+        rollouts = new RolloutCoordinator(desiredFile, store, holds, trials, minStepDuration, clock, nanoClock);
+        this.desiredFile = desiredFile;
         workers = store.workerList();
         this.clock = clock;
     }
@@ -99,48 +99,48 @@ public final class Workers {
      *
      * @return the part for each connected worker that runs a different file and may be sent its part
      */
-    public synchronized Map<String, Assignment> update(Roster latest) {
-        roster = latest;
-        rosterAt = nanos.getAsLong();
-        storeWorkers(latest);
+    public synchronized Map<String, Assignment> update(Roster newRoster) {
+        roster = newRoster;
+        rosterAtNanos = nanoClock.getAsLong();
+        storeWorkers(newRoster);
         updateRollout();
         Map<String, Assignment> assignments = new TreeMap<>();
         PartLedger ledger = holds.ledger();
-        for (Worker worker : workers.ofKind(false)) {
+        for (Worker worker : workers.whereRunsOriginal(false)) {
             WorkerState state = stateOf(worker.name());
-            WorkerReport report = latest.connected().get(worker.name());
+            WorkerReport report = newRoster.connected().get(worker.name());
             if (report != null) {
                 detectManualEdit(worker.name(), state, report);
                 state.report = report;
-                holds.observe(
+                holds.updateUnknownPart(
                         worker.name(),
-                        unknownPart(worker.name(), state, report.file()),
-                        rollouts.target(worker.name()));
+                        unknownPartVersion(worker.name(), state, report.file()),
+                        rollouts.finalTarget(worker.name()));
                 if (report.health() != null && !report.health().equals(state.health)) {
                     state.health = report.health();
-                    state.healthAt = rosterAt;
+                    state.healthAtNanos = rosterAtNanos;
                 }
             }
             Decision decision = decide(worker, state);
-            if (decision.send() && state.part != null) {
-                state.assigned = state.version;
+            if (decision.shouldSend() && state.part != null) {
+                state.assignedVersion = state.version;
                 assignments.put(worker.name(), new Assignment(state.version, state.part.text()));
             }
-            if (decision.send() || (report != null && report.file().version().equals(state.version))) {
-                ledger = ledger.with(worker.name(), new SentPart(state.version, rollouts.revision(worker.name())));
+            if (decision.shouldSend() || (report != null && report.file().version().equals(state.version))) {
+                ledger = ledger.withSentPart(worker.name(), new SentPart(state.version, rollouts.currentRevision(worker.name())));
             }
             logChange(worker.name(), state, decision);
         }
         // Store the ledger before delivery, or a crash would leave a worker with an unknown part.
-        holds.store(ledger);
+        holds.storeLedger(ledger);
         return assignments;
     }
 
     /** Returns the status of all workers, sorted by name. */
     public synchronized List<WorkerStatus> status() {
         updateRollout();
-        return workers.ofKind(false).stream()
-                .filter(worker -> !worker.removed() || file.parts().containsKey(worker.name()))
+        return workers.whereRunsOriginal(false).stream()
+                .filter(worker -> !worker.removed() || desiredFile.workerParts().containsKey(worker.name()))
                 .map(this::status)
                 .toList();
     }
@@ -150,10 +150,10 @@ public final class Workers {
      *
      * @throws ProblemException if there is no such worker
      */
-    public synchronized WorkerStatus hold(String name, boolean held) {
+    public synchronized WorkerStatus setHeld(String name, boolean held) {
         Worker worker = requireWorker(name);
         if (held) {
-            holds.store(holds.ledger().withHold(name, true));
+            holds.storeLedger(holds.ledger().withHold(name, true));
         } else {
             holds.release(name);
         }
@@ -167,14 +167,14 @@ public final class Workers {
      * @param name empty to let AION choose
      * @throws ProblemException if there is no such worker
      */
-    public synchronized void chooseFirst(String name) {
-        holds.store(holds.ledger()
-                .withFirst(name.isEmpty() ? name : requireWorker(name).name()));
+    public synchronized void setFirstWorker(String name) {
+        holds.storeLedger(holds.ledger()
+                .withFirstWorker(name.isEmpty() ? name : requireWorker(name).name()));
     }
 
     /** Returns the workers that run a part which this master never generated. */
-    synchronized List<String> withUnknownParts() {
-        return workers.ofKind(false).stream()
+    synchronized List<String> namesWithUnknownParts() {
+        return workers.whereRunsOriginal(false).stream()
                 .map(Worker::name)
                 .filter(holds::runsUnknownPart)
                 .toList();
@@ -184,10 +184,10 @@ public final class Workers {
      * Returns the IDs of the programs in the worker's part, which it may fetch. A held worker gets none, which also
      * stops a running fetch.
      */
-    public synchronized List<String> programs(String worker) {
-        return histories.get(worker) instanceof WorkerState state
+    public synchronized List<String> fetchableProgramIds(String worker) {
+        return workerStates.get(worker) instanceof WorkerState state
                         && state.part instanceof DevicePart part
-                        && holds.reason(worker, rollouts.target(worker)).isEmpty()
+                        && holds.holdReason(worker, rollouts.finalTarget(worker)).isEmpty()
                 ? List.copyOf(part.file().programs().values())
                 : List.of();
     }
@@ -201,18 +201,18 @@ public final class Workers {
     /**
      * Changes the state of the roll-out for an operator.
      *
-     * @param requested the new state. {@code RUNNING} restarts after a rollback, and {@code PROMOTED} sends the change to
+     * @param requestedState the new state. {@code RUNNING} restarts after a rollback, and {@code PROMOTED} sends the change to
      *     all workers now
      * @throws ProblemException if the current state does not allow the change
      */
-    public synchronized RolloutView changeRollout(Rollout.State requested) {
+    public synchronized RolloutView changeRollout(Rollout.State requestedState) {
         updateRollout();
-        rollouts.changeState(requested);
+        rollouts.changeState(requestedState);
         return rollout();
     }
 
     private Worker requireWorker(String name) {
-        return workers.ofKind(false).stream()
+        return workers.whereRunsOriginal(false).stream()
                 .filter(worker -> worker.name().equals(name) && !worker.removed())
                 .findFirst()
                 .orElseThrow(() -> ProblemException.notFound(
@@ -221,8 +221,8 @@ public final class Workers {
 
     private WorkerStatus status(Worker worker) {
         WorkerState state = stateOf(worker.name());
-        int count = state.part == null ? 0 : state.part.file().microservices().size();
-        WorkerStatus status = decide(worker, state).status(worker.name(), count, note(worker.name(), state));
+        int microserviceCount = state.part == null ? 0 : state.part.file().microservices().size();
+        WorkerStatus status = decide(worker, state).toStatus(worker.name(), microserviceCount, statusNote(worker.name(), state));
         if (state.report instanceof WorkerReport report) {
             status = status.withVersions(
                     holds.ledger()
@@ -233,66 +233,66 @@ public final class Workers {
         }
         return state.health == null
                 ? status
-                : status.withHealth(state.health, Duration.ofNanos(nanos.getAsLong() - state.healthAt));
+                : status.withHealth(state.health, Duration.ofNanos(nanoClock.getAsLong() - state.healthAtNanos));
     }
 
     /**
      * Returns the version of the worker's file if that file is an unknown part: a master wrote it, but this master has
      * no record of it. Otherwise returns null.
      */
-    private @Nullable String unknownPart(String worker, WorkerState state, FileStatus running) {
-        boolean edited = Objects.requireNonNullElse(running.edited(), state.editedAt != null);
-        boolean known = running.version().isEmpty()
-                || running.version().equals(state.version)
-                || holds.ledger().find(worker, running.version()).isPresent();
-        return running.fromMaster() && !edited && !known ? running.version() : null;
+    private @Nullable String unknownPartVersion(String worker, WorkerState state, FileStatus runningFile) {
+        boolean isEdited = Objects.requireNonNullElse(runningFile.edited(), state.manuallyEditedAt != null);
+        boolean isKnown = runningFile.version().isEmpty()
+                || runningFile.version().equals(state.version)
+                || holds.ledger().find(worker, runningFile.version()).isPresent();
+        return runningFile.fromMaster() && !isEdited && !isKnown ? runningFile.version() : null;
     }
 
     private void updateRollout() {
-        rollouts.update(isFresh() ? roster.connected() : Map.of());
+        rollouts.update(isRosterFresh() ? roster.connected() : Map.of());
     }
 
     /**
      * Updates the stored list from the roster. A worker that has left, or has a new key, is marked as removed, and is
      * dropped once services.yml has no part for it.
      */
-    private void storeWorkers(Roster latest) {
+    private void storeWorkers(Roster newRoster) {
         Map<String, Worker> next = new TreeMap<>();
-        for (Worker known : workers.ofKind(false)) {
-            if (!known.removed() && known.publicKey().equals(latest.joined().get(known.name()))) {
-                next.put(known.name(), known);
-            } else if (!known.removed() || file.parts().containsKey(known.name())) {
-                next.put(known.name(), known.asRemoved());
+        for (Worker stored : workers.whereRunsOriginal(false)) {
+            if (!stored.removed() && stored.publicKey().equals(newRoster.joined().get(stored.name()))) {
+                next.put(stored.name(), stored);
+            } else if (!stored.removed() || desiredFile.workerParts().containsKey(stored.name())) {
+                next.put(stored.name(), stored.asRemoved());
             }
         }
-        latest.connected().forEach((name, report) -> {
-            if (latest.joined().get(name) instanceof String key) {
+        newRoster.connected().forEach((name, report) -> {
+            if (newRoster.joined().get(name) instanceof String key) {
                 next.put(
                         name,
                         new Worker(name, key, report.master(), report.file().secrets(), false));
             }
         });
         try {
-            workers.write(next.values(), latest.joined().keySet());
-            file.syncWithFleet();
-            writeFailed = false;
+            workers.replaceJoined(next.values(), newRoster.joined().keySet());
+            desiredFile.syncWithFleet();
+            hasWriteFailed = false;
         } catch (IOException e) {
-            if (!writeFailed) {
+            if (!hasWriteFailed) {
                 log.warn("the list of workers can't be written, so the earlier one stays in effect: {}", e.toString());
             }
-            writeFailed = true;
+            hasWriteFailed = true;
         }
-        histories.keySet().retainAll(next.keySet());
+        workerStates.keySet().retainAll(next.keySet());
     }
 
     /** Returns a worker's state, updated with its current part. */
     private WorkerState stateOf(String worker) {
-        WorkerState state = histories.computeIfAbsent(worker, _ -> new WorkerState());
-        DevicePart part = rollouts.part(worker);
+        WorkerState state = workerStates.computeIfAbsent(worker, _ -> new WorkerState());
+        DevicePart part = rollouts.currentPart(worker);
         String text = part == null ? "" : part.text();
         if (state.part == null || !state.part.text().equals(text)) {
             state.version = ContentHash.of(text);
-            state.editedAt = null;
+            state.manuallyEditedAt = null;
         }
         state.part = part;
         return state;
@@ -300,55 +300,55 @@ public final class Workers {
 
     private Decision decide(Worker worker, WorkerState state) {
         String name = worker.name();
-        boolean waits = rollouts.isWaiting(name);
+        boolean isWaiting = rollouts.isWaiting(name);
         // A waiting worker normally gets the part from before the roll-out. If it runs an unknown and probably newer
         // part, hold it instead, to avoid a downgrade.
-        String waitReason = waits && holds.runsUnknownPart(name)
-                ? "until its step of the roll-out, it runs " + WorkerHolds.UNKNOWN_PART
+        String waitReason = isWaiting && holds.runsUnknownPart(name)
+                ? "until its step of the roll-out, it runs " + WorkerHolds.UNKNOWN_PART_TEXT
                 : "";
         return WorkerStatus.decide(
                 worker,
                 state.part,
                 state.version,
                 state.report,
-                waits,
-                holds.reason(name, rollouts.target(name)).orElse(waitReason),
-                isFresh() && roster.connected().containsKey(name));
+                isWaiting,
+                holds.holdReason(name, rollouts.finalTarget(name)).orElse(waitReason),
+                isRosterFresh() && roster.connected().containsKey(name));
     }
 
-    private boolean isFresh() {
-        return nanos.getAsLong() - rosterAt < ROSTER_TTL.toNanos();
+    private boolean isRosterFresh() {
+        return nanoClock.getAsLong() - rosterAtNanos < ROSTER_TTL.toNanos();
     }
 
     /** Records a manual edit if the worker ran the right part, and now runs a file that was not assigned to it. */
     private void detectManualEdit(String worker, WorkerState state, WorkerReport report) {
-        String running = report.file().version();
+        String runningVersion = report.file().version();
         if (state.report != null
                 && state.report.file().version().equals(state.version)
-                && !running.equals(state.version)
-                && !running.equals(state.assigned)) {
-            state.editedAt = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+                && !runningVersion.equals(state.version)
+                && !runningVersion.equals(state.assignedVersion)) {
+            state.manuallyEditedAt = clock.instant().truncatedTo(ChronoUnit.SECONDS);
             log.warn("services.yml of worker {} was changed by hand", worker);
         }
     }
 
-    private String note(String worker, WorkerState state) {
-        String duplicate = isFresh() ? roster.duplicates().get(worker) : null;
-        if (duplicate != null) {
-            return "a second device with this name and key connects from " + duplicate
+    private String statusNote(String worker, WorkerState state) {
+        String duplicateHost = isRosterFresh() ? roster.duplicates().get(worker) : null;
+        if (duplicateHost != null) {
+            return "a second device with this name and key connects from " + duplicateHost
                     + ", and gets nothing. On it, delete AION_HOME/devices, set another deviceName, and join."
                     + " If there is only one, it has lost its old connection, and this passes";
         }
-        if (state.editedAt != null) {
-            return "was changed by hand at " + state.editedAt + "; 'aionctl get revisions' there has that file";
+        if (state.manuallyEditedAt != null) {
+            return "was changed by hand at " + state.manuallyEditedAt + "; 'aionctl get revisions' there has that file";
         }
         return worker.equals(holds.ledger().first()) ? "it gets each change first" : "";
     }
 
     private static void logChange(String worker, WorkerState state, Decision decision) {
-        String line = decision.status(worker, 0, "").state() + (decision.why().isEmpty() ? "" : ": " + decision.why());
-        if (!line.equals(state.lastLogged)) {
-            state.lastLogged = line;
+        String line = decision.toStatus(worker, 0, "").state() + (decision.reason().isEmpty() ? "" : ": " + decision.reason());
+        if (!line.equals(state.lastLoggedStatus)) {
+            state.lastLoggedStatus = line;
             switch (decision.state()) {
                 case REFUSED, HELD, REMOVED -> log.warn("worker {} is {}", worker, line);
                 case CURRENT, PENDING, WAITING, AWAY, UNUSED -> log.info("worker {} is {}", worker, line);

@@ -30,7 +30,7 @@ final class AionArchives {
      *
      * @throws IOException with a message for the user, if there is no archive or one is corrupt
      */
-    void check(Path folder) throws IOException {
+    void verify(Path folder) throws IOException {
         File[] archives = folder.toFile().listFiles((_, name) -> name.endsWith(".tar.gz"));
         if (archives == null || archives.length == 0) {
             throw new IOException("there is no archive in " + folder);

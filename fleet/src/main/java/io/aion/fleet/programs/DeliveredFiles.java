@@ -45,17 +45,17 @@ public final class DeliveredFiles {
     /**
      * A planned action.
      *
-     * @param before the hash of the existing file; empty if there is none
+     * @param existingHash the hash of the existing file; empty if there is none
      */
-    public record FileStep(Action action, ProgramFile file, String before) {}
+    public record FileStep(Action action, ProgramFile file, String existingHash) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(DeliveredFiles.class);
 
     private final Path folder;
     private final ProgramStore store;
     private final AtomicFile listFile;
-    private Map<String, ProgramFile> delivered = Map.of();
-    private Optional<Instant> readAt = Optional.empty();
+    private Map<String, ProgramFile> installedFiles = Map.of();
+    private Optional<Instant> listModifiedAt = Optional.empty();
 
     /**
      * Creates an installer.
@@ -71,26 +71,26 @@ public final class DeliveredFiles {
     /**
      * Plans the installation without changing anything.
      *
-     * @param referenced the paths that services.yml refers to. A path for which no file is offered stays unchanged
+     * @param referencedPaths the paths that services.yml refers to. A path for which no file is offered stays unchanged
      */
-    public List<FileStep> plan(Collection<ProgramFile> offered, List<String> referenced) throws IOException {
-        Map<String, ProgramFile> wanted = new TreeMap<>();
-        offered.stream().filter(file -> isBelow(file, referenced)).forEach(file -> wanted.put(file.path(), file));
-        List<String> offeredPaths = referenced.stream()
-                .filter(path -> offered.stream().anyMatch(file -> isBelow(file, List.of(path))))
+    public List<FileStep> plan(Collection<ProgramFile> offeredFiles, List<String> referencedPaths) throws IOException {
+        Map<String, ProgramFile> desiredFiles = new TreeMap<>();
+        offeredFiles.stream().filter(file -> isAtOrBelow(file, referencedPaths)).forEach(file -> desiredFiles.put(file.path(), file));
+        List<String> offeredPaths = referencedPaths.stream()
+                .filter(path -> offeredFiles.stream().anyMatch(file -> isAtOrBelow(file, List.of(path))))
                 .toList();
-        Map<String, ProgramFile> installed = delivered();
+        Map<String, ProgramFile> installed = loadInstalledFiles();
         List<FileStep> steps = new ArrayList<>();
         for (ProgramFile file : installed.values()) {
-            if (isBelow(file, offeredPaths)
-                    && !wanted.containsKey(file.path())
+            if (isAtOrBelow(file, offeredPaths)
+                    && !desiredFiles.containsKey(file.path())
                     && existingHash(file).equals(file.hash())) {
                 steps.add(new FileStep(Action.DELETE, file, file.hash()));
             }
         }
-        for (ProgramFile file : wanted.values()) {
+        for (ProgramFile file : desiredFiles.values()) {
             String currentHash = existingHash(file);
-            steps.add(new FileStep(action(file, installed.get(file.path()), currentHash), file, currentHash));
+            steps.add(new FileStep(chooseAction(file, installed.get(file.path()), currentHash), file, currentHash));
         }
         return steps;
     }
@@ -102,32 +102,32 @@ public final class DeliveredFiles {
      * @throws IOException if a file is missing from the store or cannot be written
      */
     public void execute(List<FileStep> steps) throws IOException {
-        List<ProgramFile> copies = steps.stream()
+        List<ProgramFile> filesToCopy = steps.stream()
                 .filter(step -> step.action() == Action.ADD || step.action() == Action.REPLACE)
                 .map(FileStep::file)
                 .toList();
-        Map<String, ProgramFile> next = new TreeMap<>(delivered());
+        Map<String, ProgramFile> newInstalledFiles = new TreeMap<>(loadInstalledFiles());
         try {
-            for (ProgramFile file : copies) {
+            for (ProgramFile file : filesToCopy) {
                 stage(file);
             }
             for (FileStep step : steps) {
-                commit(step, next);
+                commit(step, newInstalledFiles);
             }
         } finally {
-            for (ProgramFile file : copies) {
-                Files.deleteIfExists(staged(file));
+            for (ProgramFile file : filesToCopy) {
+                Files.deleteIfExists(stagingPath(file));
             }
-            saveList(next);
+            saveList(newInstalledFiles);
         }
     }
 
     /** Returns a hash of the installed files below the paths, or empty if there are none. */
-    public Optional<String> version(List<String> paths) {
+    public Optional<String> versionOf(List<String> paths) {
         List<ProgramFile> files = paths.isEmpty()
                 ? List.of()
-                : delivered().values().stream()
-                        .filter(file -> isBelow(file, paths))
+                : loadInstalledFiles().values().stream()
+                        .filter(file -> isAtOrBelow(file, paths))
                         .toList();
         return files.isEmpty() ? Optional.empty() : Optional.of(new ProgramManifest(files).id());
     }
@@ -138,14 +138,14 @@ public final class DeliveredFiles {
      * @param installed the version that this class installed last; null if there is none
      * @param currentHash see {@link #existingHash}
      */
-    private static Action action(ProgramFile wanted, @Nullable ProgramFile installed, String currentHash) {
+    private static Action chooseAction(ProgramFile desired, @Nullable ProgramFile installed, String currentHash) {
         if (currentHash.isEmpty()) {
             return Action.ADD;
         }
         if (installed != null && currentHash.equals(installed.hash())) {
-            return wanted.equals(installed) ? Action.SAME : Action.REPLACE;
+            return desired.equals(installed) ? Action.SAME : Action.REPLACE;
         }
-        return currentHash.equals(wanted.hash()) ? Action.SAME : Action.KEEP;
+        return currentHash.equals(desired.hash()) ? Action.SAME : Action.KEEP;
     }
 
     /**
@@ -177,28 +177,28 @@ public final class DeliveredFiles {
             throw new IOException("AION does not have the content of " + file.path() + "; apply its folder again");
         }
         store.requireSpace(file.size());
-        Path staged = staged(file);
-        Files.createDirectories(Objects.requireNonNull(staged.getParent()));
-        Files.copy(store.contentPath(file.hash()), staged, StandardCopyOption.REPLACE_EXISTING);
+        Path stagingFile = stagingPath(file);
+        Files.createDirectories(Objects.requireNonNull(stagingFile.getParent()));
+        Files.copy(store.contentPath(file.hash()), stagingFile, StandardCopyOption.REPLACE_EXISTING);
         Files.setPosixFilePermissions(
-                staged, PosixFilePermissions.fromString(file.executable() ? "rwxrwxr-x" : "rw-rw-r--"));
-        AtomicFile.fsync(staged);
+                stagingFile, PosixFilePermissions.fromString(file.executable() ? "rwxrwxr-x" : "rw-rw-r--"));
+        AtomicFile.fsync(stagingFile);
     }
 
-    private void commit(FileStep step, Map<String, ProgramFile> next) throws IOException {
+    private void commit(FileStep step, Map<String, ProgramFile> newInstalledFiles) throws IOException {
         ProgramFile file = step.file();
         Path target = folder.resolve(file.path());
         switch (step.action()) {
             case ADD, REPLACE -> {
-                Files.move(staged(file), target, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(stagingPath(file), target, StandardCopyOption.ATOMIC_MOVE);
                 AtomicFile.fsync(target.resolveSibling("."));
-                next.put(file.path(), file);
+                newInstalledFiles.put(file.path(), file);
             }
             case DELETE -> {
                 Files.deleteIfExists(target);
-                next.remove(file.path());
+                newInstalledFiles.remove(file.path());
             }
-            case SAME -> next.put(file.path(), file);
+            case SAME -> newInstalledFiles.put(file.path(), file);
             case KEEP -> {}
         }
     }
@@ -206,22 +206,22 @@ public final class DeliveredFiles {
     /**
      * Returns the temporary path. It is a hidden file, so that the built-in {@code folder} connector does not read it.
      */
-    private Path staged(ProgramFile file) {
+    private Path stagingPath(ProgramFile file) {
         Path target = folder.resolve(file.path());
         return target.resolveSibling("." + target.getFileName() + ".part");
     }
 
-    private synchronized void saveList(Map<String, ProgramFile> next) throws IOException {
-        if (!next.equals(delivered)) {
-            listFile.write(new ProgramManifest(List.copyOf(next.values())).toBytes());
-            delivered = next;
+    private synchronized void saveList(Map<String, ProgramFile> newInstalledFiles) throws IOException {
+        if (!newInstalledFiles.equals(installedFiles)) {
+            listFile.write(new ProgramManifest(List.copyOf(newInstalledFiles.values())).toBytes());
+            installedFiles = newInstalledFiles;
         }
     }
 
     /** Returns the installed files, and reloads the list if another service broker has changed it. */
-    private synchronized Map<String, ProgramFile> delivered() {
-        Optional<Instant> date = listFile.lastModified();
-        if (!date.equals(readAt)) {
+    private synchronized Map<String, ProgramFile> loadInstalledFiles() {
+        Optional<Instant> modifiedAt = listFile.lastModified();
+        if (!modifiedAt.equals(listModifiedAt)) {
             Map<String, ProgramFile> files = new TreeMap<>();
             try {
                 ProgramManifest.parse(listFile.read().getBytes(StandardCharsets.UTF_8))
@@ -233,13 +233,13 @@ public final class DeliveredFiles {
                         listFile,
                         e.toString());
             }
-            delivered = files;
-            readAt = date;
+            installedFiles = files;
+            listModifiedAt = modifiedAt;
         }
-        return delivered;
+        return installedFiles;
     }
 
-    private static boolean isBelow(ProgramFile file, List<String> paths) {
+    private static boolean isAtOrBelow(ProgramFile file, List<String> paths) {
         return paths.stream()
                 .anyMatch(path -> file.path().equals(path) || file.path().startsWith(path + "/"));
     }

@@ -23,7 +23,7 @@ public record Activity(
         double downSeconds) {
 
     /** The sample size at which a halved rate or a 10% failure rate is statistically significant. */
-    static final int ENOUGH_KANBAN = 100;
+    static final int MIN_SAMPLE_SIZE = 100;
 
     /** No activity. */
     public static final Activity NONE = new Activity(0, 0, 0, 0, 0, 0, 0, 0);
@@ -41,7 +41,7 @@ public record Activity(
     }
 
     /** Returns the larger of handled and sent, because a source only sends. */
-    long kanban() {
+    long kanbanCount() {
         return Math.max(handled, sent);
     }
 }

@@ -16,41 +16,41 @@ import org.jspecify.annotations.Nullable;
  * restarts when the worker's part (the services.yml generated for it) changes. Not thread-safe.
  *
  * <p>A roll-out applies a change in <em>steps</em> (first one worker, then a tenth of them, then all), and observes
- * each step for a minimum time. That time is divided into {@link #STEP_SLOTS} <em>slots</em>. Points in time are given
+ * each step for a minimum time. That time is divided into {@link #MIN_STEP_SLOTS} <em>slots</em>. Points in time are given
  * as slot numbers, which are the same for all workers. The current slot and the {@link #MAX_STEP_SLOTS} slots before it
  * are kept.
  */
 public final class ActivityHistory {
 
     /** The number of slots in the shortest step. */
-    public static final int STEP_SLOTS = 12;
+    public static final int MIN_STEP_SLOTS = 12;
 
     /** The number of slots in the longest step. */
-    public static final int MAX_STEP_SLOTS = 5 * STEP_SLOTS;
+    public static final int MAX_STEP_SLOTS = 5 * MIN_STEP_SLOTS;
 
     /** The service name that stands for the whole device. Only the device totals include every dead or lost kanban. */
-    static final String DEVICE = "";
+    static final String WHOLE_DEVICE = "";
 
     /** The number of slots after a change in which the old instance may still be running. */
     private static final int SHUTDOWN_SLOTS = 2;
 
     /** The number of slots that a microservice may need before its first kanban, for example to load a model. */
-    private static final int STARTUP_SLOTS = 2 * STEP_SLOTS;
+    private static final int STARTUP_SLOTS = 2 * MIN_STEP_SLOTS;
 
-    private static final Set<String> DOWN = Set.of("down", "crashing");
+    private static final Set<String> DOWN_ALERT_CODES = Set.of("down", "crashing");
 
-    private final Map<String, NavigableMap<Long, Activity>> slots = new HashMap<>();
+    private final Map<String, NavigableMap<Long, Activity>> slotsByService = new HashMap<>();
     /**
      * Each microservice's total since the part changed, without the old instance's activity. Unlike the slots, these
      * totals never expire, so they also cover kanban that are hours apart.
      */
-    private final Map<String, Activity> sinceChange = new HashMap<>();
+    private final Map<String, Activity> totalsSinceChange = new HashMap<>();
 
-    private final Map<String, Long> firstKanban = new HashMap<>();
+    private final Map<String, Long> firstKanbanSlots = new HashMap<>();
     private String version = "";
-    private long changedAt;
-    private @Nullable WorkerHealth last;
-    private long lastAt;
+    private long changeSlot;
+    private @Nullable WorkerHealth lastHealth;
+    private long lastHealthSlot;
 
     /**
      * Records a report. A repeated report has no effect.
@@ -60,60 +60,60 @@ public final class ActivityHistory {
     public void add(long slot, String partVersion, @Nullable WorkerHealth health) {
         if (!partVersion.equals(version)) {
             version = partVersion;
-            changedAt = slot;
-            slots.clear();
-            sinceChange.clear();
-            firstKanban.clear();
+            changeSlot = slot;
+            slotsByService.clear();
+            totalsSinceChange.clear();
+            firstKanbanSlots.clear();
         }
         if (health == null || !health.complete()) {
             return;
         }
         // The counters are cumulative, so record the difference from the last report. Skip that after a restart of the
         // worker or a long gap, because the difference cannot be assigned to a slot.
-        if (last != null && health.uptimeMs() > last.uptimeMs() && slot - lastAt <= STEP_SLOTS) {
-            addDifference(slot, last, health);
+        if (lastHealth != null && health.uptimeMs() > lastHealth.uptimeMs() && slot - lastHealthSlot <= MIN_STEP_SLOTS) {
+            addDifference(slot, lastHealth, health);
         }
-        last = health;
-        lastAt = slot;
-        slots.values().forEach(bySlot -> bySlot.headMap(slot - MAX_STEP_SLOTS).clear());
+        lastHealth = health;
+        lastHealthSlot = slot;
+        slotsByService.values().forEach(bySlot -> bySlot.headMap(slot - MAX_STEP_SLOTS).clear());
     }
 
     private void addDifference(long slot, WorkerHealth from, WorkerHealth to) {
         double seconds = (to.uptimeMs() - from.uptimeMs()) / 1_000.0;
-        Map<String, Service> earlier = new HashMap<>();
-        from.services().forEach(service -> earlier.put(service.name(), service));
-        long kanban = 0;
+        Map<String, Service> previousByName = new HashMap<>();
+        from.services().forEach(service -> previousByName.put(service.name(), service));
+        long kanbanCount = 0;
         for (Service current : to.services()) {
-            Service previous = earlier.getOrDefault(current.name(), current);
+            Service previous = previousByName.getOrDefault(current.name(), current);
             Activity activity = new Activity(
                     seconds,
-                    growth(previous.handled(), current.handled()),
-                    growth(previous.sent(), current.sent()),
-                    growth(previous.givenUp(), current.givenUp()),
-                    growth(previous.workMicros(), current.workMicros()),
-                    growth(previous.restarts(), current.restarts()),
-                    growth(previous.errorLines(), current.errorLines()),
-                    DOWN.contains(current.trouble()) ? seconds : 0);
-            put(slot, current.name(), activity);
-            kanban += activity.kanban();
+                    increase(previous.handled(), current.handled()),
+                    increase(previous.sent(), current.sent()),
+                    increase(previous.givenUp(), current.givenUp()),
+                    increase(previous.workMicros(), current.workMicros()),
+                    increase(previous.restarts(), current.restarts()),
+                    increase(previous.errorLines(), current.errorLines()),
+                    DOWN_ALERT_CODES.contains(current.trouble()) ? seconds : 0);
+            addActivity(slot, current.name(), activity);
+            kanbanCount += activity.kanbanCount();
         }
-        long failed = growth(from.givenUp(), to.givenUp()) + growth(from.lost(), to.lost());
+        long failedCount = increase(from.givenUp(), to.givenUp()) + increase(from.lost(), to.lost());
         // For the device, record only the number of kanban and the failures.
-        put(slot, DEVICE, new Activity(seconds, kanban, 0, failed, 0, 0, 0, 0));
+        addActivity(slot, WHOLE_DEVICE, new Activity(seconds, kanbanCount, 0, failedCount, 0, 0, 0, 0));
     }
 
-    private void put(long slot, String service, Activity activity) {
-        slots.computeIfAbsent(service, _ -> new TreeMap<>()).merge(slot, activity, Activity::plus);
-        if (slot < changedAt + SHUTDOWN_SLOTS) {
+    private void addActivity(long slot, String service, Activity activity) {
+        slotsByService.computeIfAbsent(service, _ -> new TreeMap<>()).merge(slot, activity, Activity::plus);
+        if (slot < changeSlot + SHUTDOWN_SLOTS) {
             return;
         }
-        sinceChange.merge(service, activity, Activity::plus);
-        if (activity.kanban() > 0) {
-            firstKanban.putIfAbsent(service, slot);
+        totalsSinceChange.merge(service, activity, Activity::plus);
+        if (activity.kanbanCount() > 0) {
+            firstKanbanSlots.putIfAbsent(service, slot);
         }
     }
 
-    private static long growth(long from, long to) {
+    private static long increase(long from, long to) {
         return Math.max(0, to - from);
     }
 
@@ -124,12 +124,12 @@ public final class ActivityHistory {
 
     /** Returns whether the last report has a health alert. */
     public boolean hasAlert() {
-        return last != null && !last.trouble().isEmpty();
+        return lastHealth != null && !lastHealth.trouble().isEmpty();
     }
 
     /** Returns whether the retained slots contain no kanban. */
-    public boolean idle() {
-        return total(DEVICE).kanban() == 0;
+    public boolean isIdle() {
+        return total(WHOLE_DEVICE).kanbanCount() == 0;
     }
 
     /**
@@ -137,46 +137,46 @@ public final class ActivityHistory {
      * down.
      */
     public boolean lacksMetrics(long slot) {
-        return last != null && slot - lastAt > STEP_SLOTS;
+        return lastHealth != null && slot - lastHealthSlot > MIN_STEP_SLOTS;
     }
 
     /** Returns a microservice's total activity since it restarted with the current part. */
     public Activity sinceChange(String service) {
-        return sinceChange.getOrDefault(service, Activity.NONE);
+        return totalsSinceChange.getOrDefault(service, Activity.NONE);
     }
 
-    long changedAt() {
-        return changedAt;
+    long changeSlot() {
+        return changeSlot;
     }
 
     Set<String> services() {
-        return slots.keySet();
+        return slotsByService.keySet();
     }
 
     /**
      * Returns the first slot that a microservice's restart no longer affects. That is the slot after its first kanban,
      * but at most {@link #STARTUP_SLOTS} after the change. The slot may lie in the future.
      */
-    long settledAt(String service) {
+    long firstStableSlot(String service) {
         // Without a first kanban, the default yields Long.MAX_VALUE, so that the startup limit applies.
-        return Math.min(changedAt + STARTUP_SLOTS, firstKanban.getOrDefault(service, Long.MAX_VALUE - 1) + 1);
+        return Math.min(changeSlot + STARTUP_SLOTS, firstKanbanSlots.getOrDefault(service, Long.MAX_VALUE - 1) + 1);
     }
 
-    Activity since(long slot, String service) {
+    Activity totalSince(long slot, String service) {
         return slotsFrom(slot, service).stream().reduce(Activity.NONE, Activity::plus);
     }
 
-    int slotsSince(long slot, String service) {
+    int countSlotsSince(long slot, String service) {
         return slotsFrom(slot, service).size();
     }
 
     Activity total(String service) {
-        return since(Long.MIN_VALUE, service);
+        return totalSince(Long.MIN_VALUE, service);
     }
 
     /** Returns whether the history is long enough to replace older {@link #baselines}. */
     public boolean isLongEnough() {
-        return slotsSince(Long.MIN_VALUE, DEVICE) >= STEP_SLOTS / 2;
+        return countSlotsSince(Long.MIN_VALUE, WHOLE_DEVICE) >= MIN_STEP_SLOTS / 2;
     }
 
     /**
@@ -185,20 +185,20 @@ public final class ActivityHistory {
      * is unknown.
      */
     public Map<String, Baseline> baselines() {
-        Map<String, Baseline> all = new TreeMap<>();
+        Map<String, Baseline> baselines = new TreeMap<>();
         // During an outage of a remote system, past rates do not predict future ones.
-        boolean outage = last != null
-                && last.services().stream().anyMatch(entry -> entry.trouble().equals("outage"));
+        boolean hasOutage = lastHealth != null
+                && lastHealth.services().stream().anyMatch(entry -> entry.trouble().equals("outage"));
         for (String service : services()) {
-            Collection<Activity> settled = slotsFrom(settledAt(service), service);
-            Activity sum = since(settledAt(service), service);
-            all.put(
+            Collection<Activity> stableSlots = slotsFrom(firstStableSlot(service), service);
+            Activity sum = totalSince(firstStableSlot(service), service);
+            baselines.put(
                     service,
-                    outage || settled.size() < 2 || sum.kanban() == 0
+                    hasOutage || stableSlots.size() < 2 || sum.kanbanCount() == 0
                             ? new Baseline(total(service), 0)
-                            : new Baseline(sum, dispersion(settled, sum)));
+                            : new Baseline(sum, dispersion(stableSlots, sum)));
         }
-        return all;
+        return baselines;
     }
 
     /**
@@ -206,28 +206,28 @@ public final class ActivityHistory {
      * rate.
      */
     private static double dispersion(Collection<Activity> slots, Activity sum) {
-        double squares = 0;
+        double sumOfSquares = 0;
         for (Activity slot : slots) {
-            double expected = sum.kanban() * slot.seconds() / sum.seconds();
-            squares += Math.pow(slot.kanban() - expected, 2) / expected;
+            double expected = sum.kanbanCount() * slot.seconds() / sum.seconds();
+            sumOfSquares += Math.pow(slot.kanbanCount() - expected, 2) / expected;
         }
-        return Math.max(1, squares / (slots.size() - 1));
+        return Math.max(1, sumOfSquares / (slots.size() - 1));
     }
 
     private Collection<Activity> slotsFrom(long slot, String service) {
-        NavigableMap<Long, Activity> bySlot = slots.get(service);
+        NavigableMap<Long, Activity> bySlot = slotsByService.get(service);
         return bySlot == null ? List.of() : bySlot.tailMap(slot).values();
     }
 
     /** Returns the reason that the worker last reported for a microservice's state; may be empty. */
-    String reason(String service) {
-        if (last == null) {
+    String lastReason(String service) {
+        if (lastHealth == null) {
             return "";
         }
-        return last.services().stream()
+        return lastHealth.services().stream()
                 .filter(entry -> entry.name().equals(service))
                 .map(Service::reason)
                 .findFirst()
-                .orElse(last.reason());
+                .orElse(lastHealth.reason());
     }
 }

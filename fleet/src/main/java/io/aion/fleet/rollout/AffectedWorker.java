@@ -8,28 +8,28 @@ import java.util.Set;
  * master device generates for it.
  *
  * @param name the worker's name
- * @param connected whether the worker can help to test the change now. It must be reporting to the master, and not be
+ * @param isAvailable whether the worker can help to test the change now. It must be reporting to the master, and not be
  *     restarting into a new AION version. If it runs the new part, it must also send the metrics by which the change is
  *     judged. If it does not run the new part yet, it must not be held
- * @param held whether the master currently sends the worker no part
- * @param first whether the operator wants this worker to get each change first
- * @param willing whether it would accept the new part: it is reporting, is not held, lets this master manage it, and
+ * @param isHeld whether the master currently sends the worker no part
+ * @param isPreferredFirst whether the operator wants this worker to get each change first
+ * @param wouldAccept whether it would accept the new part: it is reporting, is not held, lets this master manage it, and
  *     has not refused this version
- * @param changed whether it last reported running the new part, or is restarting into the AION version that comes with
+ * @param hasNewPart whether it last reported running the new part, or is restarting into the AION version that comes with
  *     the part
- * @param troubled whether it has a health alert, which would distort the evaluation of the change
- * @param idle whether it has had no kanban (messages) in the last few minutes
+ * @param hasAlert whether it has a health alert, which would distort the evaluation of the change
+ * @param isIdle whether it has had no kanban (messages) in the last few minutes
  * @param microservices the microservice names in its new part
- * @param tried the microservices that must process kanban to test the change, each with its activity under the new part
+ * @param testActivity the microservices that must process kanban to test the change, each with its activity under the new part
  */
 public record AffectedWorker(
         String name,
-        boolean connected,
-        boolean held,
-        boolean first,
-        boolean willing,
-        boolean changed,
-        boolean troubled,
-        boolean idle,
+        boolean isAvailable,
+        boolean isHeld,
+        boolean isPreferredFirst,
+        boolean wouldAccept,
+        boolean hasNewPart,
+        boolean hasAlert,
+        boolean isIdle,
         Set<String> microservices,
-        Map<String, Activity> tried) {}
+        Map<String, Activity> testActivity) {}

@@ -11,7 +11,7 @@ public record Baseline(Activity activity, double dispersion) {
 
     static final Baseline UNKNOWN = new Baseline(Activity.NONE, 0);
 
-    double rate() {
-        return activity.kanban() / activity.seconds();
+    double kanbanPerSecond() {
+        return activity.kanbanCount() / activity.seconds();
     }
 }

@@ -8,13 +8,13 @@ import java.util.Map;
  *
  * @param name the worker's name
  * @param history its activity under its current share of services.yml
- * @param before how each microservice behaved before the roll-out
- * @param rewired whether the change alters its microservices, routes or intervals, so that its rates may differ by
+ * @param baselines how each microservice behaved before the roll-out
+ * @param isRewired whether the change alters its microservices, routes or intervals, so that its rates may differ by
  *     design
  */
-public record ComparedWorker(String name, ActivityHistory history, Map<String, Baseline> before, boolean rewired) {
+public record ComparedWorker(String name, ActivityHistory history, Map<String, Baseline> baselines, boolean isRewired) {
 
-    Baseline before(String service) {
-        return before.getOrDefault(service, Baseline.UNKNOWN);
+    Baseline baselineOf(String service) {
+        return baselines.getOrDefault(service, Baseline.UNKNOWN);
     }
 }

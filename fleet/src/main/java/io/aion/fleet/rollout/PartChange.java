@@ -25,24 +25,24 @@ public record PartChange(ServicesFile before, ServicesFile after) {
      * device would send to a microservice that is missing or refuses the kanban.
      */
     public boolean mustChangeTogether() {
-        return !incoming(before).containsAll(incoming(after))
-                || !outgoing(after).containsAll(outgoing(before));
+        return !incomingEdges(before).containsAll(incomingEdges(after))
+                || !outgoingEdges(after).containsAll(outgoingEdges(before));
     }
 
     /** Returns whether the worker gets a different version of AION. */
-    public boolean upgrades() {
+    public boolean changesAionVersion() {
         return !before.releaseId().equals(after.releaseId());
     }
 
     /** Returns whether microservices, the routes between them (edges) or their intervals change. */
-    public boolean rewires() {
+    public boolean changesWiring() {
         return !wiring(before).equals(wiring(after));
     }
 
     /**
      * Returns the microservices that must process kanban to test the change: those that are new or have a changed
      * program, setting or edge. If there are none, but the worker has microservices, returns
-     * {@link ActivityHistory#DEVICE}. That name stands for any kanban on the device. It is also added if microservices
+     * {@link ActivityHistory#WHOLE_DEVICE}. That name stands for any kanban on the device. It is also added if microservices
      * change together with the AION version.
      */
     Set<String> servicesToTest() {
@@ -51,23 +51,23 @@ public record PartChange(ServicesFile before, ServicesFile after) {
                 .map(Change::name)
                 .filter(after.microservices()::containsKey)
                 .collect(Collectors.toCollection(TreeSet::new));
-        if (upgrades() && !names.isEmpty()) {
+        if (changesAionVersion() && !names.isEmpty()) {
             // Without live kanban, a dry run on logged kanban can test the changed microservices. It cannot test a new
             // version of AION, so also require kanban on the device itself.
-            names.add(ActivityHistory.DEVICE);
+            names.add(ActivityHistory.WHOLE_DEVICE);
         }
-        return names.isEmpty() && !after.microservices().isEmpty() ? Set.of(ActivityHistory.DEVICE) : names;
+        return names.isEmpty() && !after.microservices().isEmpty() ? Set.of(ActivityHistory.WHOLE_DEVICE) : names;
     }
 
     /** Returns the pairs of a remote device and a local microservice to which that device may send. */
-    private static Set<List<String>> incoming(ServicesFile part) {
+    private static Set<List<String>> incomingEdges(ServicesFile part) {
         Set<List<String>> edges = new HashSet<>();
         part.devices().forEach((name, device) -> device.allow().forEach(to -> edges.add(List.of(name, to))));
         return edges;
     }
 
     /** Returns the pairs of a remote device and a microservice there to which this worker sends. */
-    private static Set<List<String>> outgoing(ServicesFile part) {
+    private static Set<List<String>> outgoingEdges(ServicesFile part) {
         return part.microservices().values().stream()
                 .flatMap(service -> service.nextService().values().stream())
                 .flatMap(List::stream)

@@ -18,30 +18,30 @@ public final class PartChanges {
     /**
      * The change for one worker.
      *
-     * @param earlier the part that the worker keeps until the roll-out reaches it
-     * @param version the hash of the new part
-     * @param toTry the microservices that must process kanban to test the change
+     * @param earlierPart the part that the worker keeps until the roll-out reaches it
+     * @param newVersion the hash of the new part
+     * @param servicesToTest the microservices that must process kanban to test the change
      */
-    public record Entry(DevicePart earlier, String version, PartChange change, Set<String> toTry) {}
+    public record WorkerChange(DevicePart earlierPart, String newVersion, PartChange change, Set<String> servicesToTest) {}
 
     private PartChanges() {}
 
     /** Returns the changes by worker name. */
-    public static Map<String, Entry> between(
-            Map<String, DevicePart> earlier, Map<String, DevicePart> next, List<Worker> workers) {
-        Map<String, Entry> all = new TreeMap<>();
+    public static Map<String, WorkerChange> between(
+            Map<String, DevicePart> earlierParts, Map<String, DevicePart> newParts, List<Worker> workers) {
+        Map<String, WorkerChange> changes = new TreeMap<>();
         for (Worker worker : workers) {
             if (!worker.removed()
-                    && earlier.get(worker.name()) instanceof DevicePart oldPart
-                    && next.get(worker.name()) instanceof DevicePart part
+                    && earlierParts.get(worker.name()) instanceof DevicePart oldPart
+                    && newParts.get(worker.name()) instanceof DevicePart newPart
                     && !oldPart.file().microservices().isEmpty()
-                    && part.errors().isEmpty()
-                    && !oldPart.text().equals(part.text())) {
-                String version = ContentHash.of(part.text());
-                PartChange change = new PartChange(oldPart.file(), part.file());
-                all.put(worker.name(), new Entry(oldPart, version, change, change.servicesToTest()));
+                    && newPart.errors().isEmpty()
+                    && !oldPart.text().equals(newPart.text())) {
+                String version = ContentHash.of(newPart.text());
+                PartChange change = new PartChange(oldPart.file(), newPart.file());
+                changes.put(worker.name(), new WorkerChange(oldPart, version, change, change.servicesToTest()));
             }
         }
-        return all;
+        return changes;
     }
 }

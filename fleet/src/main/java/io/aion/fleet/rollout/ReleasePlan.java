@@ -19,16 +19,16 @@ import java.util.stream.Collectors;
  * it back. A new roll-out starts from the last accepted release, the {@code base}. {@link RolloutState} provides these
  * three releases.
  *
- * @param parts splits a release into parts: the services.yml of each worker
+ * @param splitter splits a release into parts: the services.yml of each worker
  * @param workers the workers that can take part in a roll-out
  * @param histories the activity of each worker
- * @param staged false if every change goes to all workers at once
+ * @param isStaged false if every change goes to all workers at once
  */
 public record ReleasePlan(
-        Function<Release, Map<String, DevicePart>> parts,
+        Function<Release, Map<String, DevicePart>> splitter,
         List<Worker> workers,
         Map<String, ActivityHistory> histories,
-        boolean staged) {
+        boolean isStaged) {
 
     /**
      * Returns the next state, which is equal to the given one if nothing needs to change.
@@ -36,7 +36,7 @@ public record ReleasePlan(
      * @param release the file in effect
      * @param verdict the verdict on the current step, recorded if the file ends the roll-out
      */
-    public RolloutState next(RolloutState state, Release release, StepVerdict verdict, Instant now) {
+    public RolloutState nextState(RolloutState state, Release release, StepVerdict verdict, Instant now) {
         if (release.version().equals(state.inEffect().version())) {
             return state;
         }
@@ -45,7 +45,7 @@ public record ReleasePlan(
                 // The user has restored the earlier file.
                 return state.with(rollout.ended(State.UNDONE, verdict, "", now));
             }
-            if (texts(state.target()).equals(texts(release))) {
+            if (partTexts(state.target()).equals(partTexts(release))) {
                 // The edit affects no worker, so the roll-out continues with the new file.
                 return state.with(release);
             }
@@ -54,19 +54,19 @@ public record ReleasePlan(
     }
 
     /** Returns the changes per worker while the roll-out is being evaluated, and otherwise none. */
-    public Map<String, PartChanges.Entry> changes(RolloutState state) {
+    public Map<String, PartChanges.WorkerChange> changes(RolloutState state) {
         return state.underEvaluation() ? changes(state.earlier(), state.target()) : Map.of();
     }
 
     private RolloutState startRollout(RolloutState state, Release release, Instant now) {
-        Map<String, PartChanges.Entry> changes =
-                staged && !state.hasAccepted(release) ? changes(state.base(), release) : Map.of();
+        Map<String, PartChanges.WorkerChange> changes =
+                isStaged && !state.hasAccepted(release) ? changes(state.baseRelease(), release) : Map.of();
         if (changes.isEmpty()) {
             return state.withoutRollout(release);
         }
-        boolean together =
+        boolean mustChangeTogether =
                 changes.values().stream().anyMatch(entry -> entry.change().mustChangeTogether());
-        return state.rollingOut(release, Rollout.begin(changes.size(), together, now), baselines(state));
+        return state.withNewRollout(release, Rollout.begin(changes.size(), mustChangeTogether, now), baselines(state));
     }
 
     /** Returns the metrics from before the change, by worker and microservice. */
@@ -74,26 +74,26 @@ public record ReleasePlan(
         // If the last roll-out was not accepted, start from its baselines, because a worker that was just rolled back
         // has no new baseline yet.
         Map<String, Map<String, Baseline>> baselines =
-                new TreeMap<>(state.base().equals(state.earlier()) ? state.baselines() : Map.of());
-        Map<String, DevicePart> earlier = parts.apply(state.base());
+                new TreeMap<>(state.baseRelease().equals(state.earlier()) ? state.baselines() : Map.of());
+        Map<String, DevicePart> baseParts = splitter.apply(state.baseRelease());
         histories.forEach((name, history) -> {
-            boolean runsEarlier = earlier.get(name) instanceof DevicePart part
+            boolean runsBase = baseParts.get(name) instanceof DevicePart part
                     && history.version().equals(ContentHash.of(part.text()));
             // Use only metrics measured under the base release. A short history does not replace a known baseline.
-            if (runsEarlier && (history.isLongEnough() || !baselines.containsKey(name))) {
+            if (runsBase && (history.isLongEnough() || !baselines.containsKey(name))) {
                 baselines.put(name, history.baselines());
             }
         });
         return baselines;
     }
 
-    private Map<String, PartChanges.Entry> changes(Release from, Release to) {
-        return PartChanges.between(parts.apply(from), parts.apply(to), workers);
+    private Map<String, PartChanges.WorkerChange> changes(Release from, Release to) {
+        return PartChanges.between(splitter.apply(from), splitter.apply(to), workers);
     }
 
     /** Returns only the text of each part. Parts also hold line numbers, which an unrelated edit may shift. */
-    private Map<String, String> texts(Release release) {
-        return parts.apply(release).entrySet().stream()
+    private Map<String, String> partTexts(Release release) {
+        return splitter.apply(release).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().text()));
     }

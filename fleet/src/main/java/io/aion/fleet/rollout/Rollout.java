@@ -51,26 +51,26 @@ public record Rollout(
     public record Step(String name, int size, List<String> devices, String note) {
 
         /** The note of a step that an operator has skipped. */
-        static final String PROMOTED = "promoted without a verdict";
+        static final String PROMOTED_NOTE = "promoted without a verdict";
     }
 
     /**
-     * Plans the steps of a new roll-out. {@link RolloutPlan#next} selects their workers.
+     * Plans the steps of a new roll-out. {@link RolloutPlan#advance} selects their workers.
      *
-     * @param workers the number of affected workers, at least 1
-     * @param together whether they must all change at once
+     * @param workerCount the number of affected workers, at least 1
+     * @param mustChangeTogether whether they must all change at once
      */
-    public static Rollout begin(int workers, boolean together, Instant now) {
+    public static Rollout begin(int workerCount, boolean mustChangeTogether, Instant now) {
         List<Step> steps = new ArrayList<>();
-        int remaining = workers;
-        if (workers > 1 && !together) {
+        int remaining = workerCount;
+        if (workerCount > 1 && !mustChangeTogether) {
             steps.add(new Step("one", 1, List.of(), ""));
-            if (workers >= 10) {
-                steps.add(new Step("tenth", workers / 10, List.of(), ""));
+            if (workerCount >= 10) {
+                steps.add(new Step("tenth", workerCount / 10, List.of(), ""));
             }
-            remaining -= 1 + workers / 10;
+            remaining -= 1 + workerCount / 10;
         }
-        String note = workers > 1 && together ? "all at once, because edges between devices change" : "";
+        String note = workerCount > 1 && mustChangeTogether ? "all at once, because edges between devices change" : "";
         steps.add(new Step("all", remaining, List.of(), note));
         return new Rollout(State.RUNNING, steps, 0, StepVerdict.NONE, "", now, null);
     }
@@ -81,7 +81,7 @@ public record Rollout(
     }
 
     /** Returns whether all steps have passed or were skipped by an operator. */
-    public boolean accepted() {
+    public boolean wasAccepted() {
         return state == State.DONE || state == State.PROMOTED;
     }
 
@@ -91,7 +91,7 @@ public record Rollout(
     }
 
     /** Returns whether the change was rolled back. */
-    public boolean rolledBack() {
+    public boolean wasRolledBack() {
         return state == State.STOPPED || state == State.UNDONE;
     }
 
@@ -101,7 +101,7 @@ public record Rollout(
     }
 
     /** Returns whether the roll-out has reached the worker. */
-    public boolean reaches(String worker) {
+    public boolean hasReached(String worker) {
         return atLastStep() || steps.stream().anyMatch(step -> step.devices().contains(worker));
     }
 
@@ -110,29 +110,29 @@ public record Rollout(
      * step. It also applies to those of earlier steps, because a regression may appear late. In the last step, however,
      * the earlier workers are the control group, unless an operator has promoted the roll-out.
      */
-    public boolean evaluates(String worker) {
-        return step().devices().contains(worker) || (reaches(worker) && (!atLastStep() || state == State.PROMOTED));
+    public boolean shouldEvaluate(String worker) {
+        return currentStep().devices().contains(worker) || (hasReached(worker) && (!atLastStep() || state == State.PROMOTED));
     }
 
     /** Returns the current step. */
-    public Step step() {
+    public Step currentStep() {
         return steps.get(current);
     }
 
     /** Returns a copy in another state, without ending the evaluation. */
-    public Rollout with(State next) {
+    public Rollout withState(State next) {
         return new Rollout(next, steps, current, verdict, why, startedAt, endedAt);
     }
 
     /** Returns a copy in a final state, which ends the evaluation. */
-    public Rollout ended(State end, StepVerdict last, String reason, Instant now) {
-        return new Rollout(end, steps, current, last, reason, startedAt, now);
+    public Rollout ended(State finalState, StepVerdict finalVerdict, String reason, Instant now) {
+        return new Rollout(finalState, steps, current, finalVerdict, reason, startedAt, now);
     }
 
     Rollout withStep(List<String> devices, String note) {
-        List<Step> all = new ArrayList<>(steps);
-        all.set(current, new Step(step().name(), step().size(), devices, note));
-        return new Rollout(state, all, current, verdict, why, startedAt, endedAt);
+        List<Step> newSteps = new ArrayList<>(steps);
+        newSteps.set(current, new Step(currentStep().name(), currentStep().size(), devices, note));
+        return new Rollout(state, newSteps, current, verdict, why, startedAt, endedAt);
     }
 
     Rollout atNextStep() {

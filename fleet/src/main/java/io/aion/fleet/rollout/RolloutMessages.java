@@ -27,19 +27,19 @@ public final class RolloutMessages {
     }
 
     private static String describePhase(Rollout rollout, List<AffectedWorker> workers) {
-        String devices = names(rollout.step().devices());
+        String devices = formatNames(rollout.currentStep().devices());
         return switch (RolloutPlan.phase(rollout, workers)) {
             case ALL_AWAY ->
-                workers.stream().anyMatch(AffectedWorker::held)
+                workers.stream().anyMatch(AffectedWorker::isHeld)
                         ? "it waits for a worker that is connected and not held"
                         : "it waits for a worker to connect";
             case DELIVERING -> "the change is on its way to " + devices;
             case UNDELIVERED -> "it waits for a worker that takes the change";
             case UNTRIED -> {
-                List<String> untried = RolloutPlan.untested(rollout, workers).stream()
-                        .map(name -> name.equals(ActivityHistory.DEVICE) ? "the change" : name)
+                List<String> untested = RolloutPlan.untestedServices(rollout, workers).stream()
+                        .map(name -> name.equals(ActivityHistory.WHOLE_DEVICE) ? "the change" : name)
                         .toList();
-                yield "it waits for kanban to try " + names(untried) + " on " + devices;
+                yield "it waits for kanban to try " + formatNames(untested) + " on " + devices;
             }
             case WATCHING -> "AION watches " + devices;
             case SILENT -> "it waits to hear from " + devices + " again";
@@ -47,9 +47,9 @@ public final class RolloutMessages {
     }
 
     /** Lists up to three names. A longer list is shortened to its first name and a count. */
-    public static String names(List<String> devices) {
-        return devices.size() <= MAX_NAMES
-                ? String.join(", ", devices)
-                : devices.getFirst() + " and " + (devices.size() - 1) + " more";
+    public static String formatNames(List<String> names) {
+        return names.size() <= MAX_NAMES
+                ? String.join(", ", names)
+                : names.getFirst() + " and " + (names.size() - 1) + " more";
     }
 }

@@ -41,7 +41,7 @@ public final class RolloutPlan {
      * Limits the evaluation. Some microservices never get kanban, and a failure months later must not roll back an old
      * change.
      */
-    private static final Duration MAX_EVALUATION = Duration.ofDays(7);
+    private static final Duration MAX_EVALUATION_TIME = Duration.ofDays(7);
 
     /** The phase of the current step. The step's timer restarts when its phase or its devices change. */
     public enum Phase {
@@ -63,29 +63,29 @@ public final class RolloutPlan {
 
     /** Returns the phase of the current step. */
     public static Phase phase(Rollout rollout, List<AffectedWorker> workers) {
-        List<AffectedWorker> members = members(rollout, workers);
-        if (workers.stream().noneMatch(AffectedWorker::connected)) {
+        List<AffectedWorker> stepWorkers = workersInStep(rollout, workers);
+        if (workers.stream().noneMatch(AffectedWorker::isAvailable)) {
             return Phase.ALL_AWAY;
         }
-        if (members.stream().anyMatch(worker -> worker.changed() && worker.connected())) {
-            return untested(rollout, workers).isEmpty() ? Phase.WATCHING : Phase.UNTRIED;
+        if (stepWorkers.stream().anyMatch(worker -> worker.hasNewPart() && worker.isAvailable())) {
+            return untestedServices(rollout, workers).isEmpty() ? Phase.WATCHING : Phase.UNTRIED;
         }
-        if (members.stream().anyMatch(AffectedWorker::changed)) {
+        if (stepWorkers.stream().anyMatch(AffectedWorker::hasNewPart)) {
             return Phase.SILENT;
         }
-        return members.stream().anyMatch(AffectedWorker::willing) ? Phase.DELIVERING : Phase.UNDELIVERED;
+        return stepWorkers.stream().anyMatch(AffectedWorker::wouldAccept) ? Phase.DELIVERING : Phase.UNDELIVERED;
     }
 
     /**
      * Returns the changed microservices that the step has not tested yet. A microservice is tested once it has more
-     * successes than failures, or has processed {@link Activity#ENOUGH_KANBAN} kanban.
+     * successes than failures, or has processed {@link Activity#MIN_SAMPLE_SIZE} kanban.
      */
-    static List<String> untested(Rollout rollout, List<AffectedWorker> workers) {
-        return undertested(
-                members(rollout, workers).stream()
-                        .filter(AffectedWorker::changed)
+    static List<String> untestedServices(Rollout rollout, List<AffectedWorker> workers) {
+        return servicesLackingActivity(
+                workersInStep(rollout, workers).stream()
+                        .filter(AffectedWorker::hasNewPart)
                         .toList(),
-                sum -> sum.kanban() > sum.givenUp() || sum.kanban() >= Activity.ENOUGH_KANBAN);
+                sum -> sum.kanbanCount() > sum.givenUp() || sum.kanbanCount() >= Activity.MIN_SAMPLE_SIZE);
     }
 
     /**
@@ -94,31 +94,31 @@ public final class RolloutPlan {
      * @param rollout an active roll-out
      */
     public static Rollout promote(Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
-        boolean tried = rollout.current() > 0 || phase(rollout, workers) == Phase.WATCHING;
-        Rollout next = rollout.withStep(rollout.step().devices(), Step.PROMOTED);
+        boolean isTested = rollout.current() > 0 || phase(rollout, workers) == Phase.WATCHING;
+        Rollout next = rollout.withStep(rollout.currentStep().devices(), Step.PROMOTED_NOTE);
         while (!next.atLastStep()) {
-            next = next.atNextStep().withStep(List.of(), Step.PROMOTED);
+            next = next.atNextStep().withStep(List.of(), Step.PROMOTED_NOTE);
         }
-        next = addWorkers(next, workers, 0).with(State.PROMOTED);
-        return tried ? next.ended(State.PROMOTED, verdict, "", now) : next;
+        next = addWorkers(next, workers, 0).withState(State.PROMOTED);
+        return isTested ? next.ended(State.PROMOTED, verdict, "", now) : next;
     }
 
     /**
      * Returns the next state of the roll-out, which is equal to the given one if no transition is due.
      *
      * @param workers all workers whose part changes
-     * @param slots the {@link ActivityHistory} slots that the step has spent in its phase
-     * @param worseSlots the slots for which the verdict has shown a regression
+     * @param slotsInPhase the {@link ActivityHistory} slots that the step has spent in its phase
+     * @param regressionSlots the slots for which the verdict has shown a regression
      */
-    public static Rollout next(
+    public static Rollout advance(
             Rollout rollout,
             List<AffectedWorker> workers,
             StepVerdict verdict,
-            long slots,
-            long worseSlots,
+            long slotsInPhase,
+            long regressionSlots,
             Instant now) {
-        if (verdict.worse()) {
-            return worseSlots < CONFIRMATION_SLOTS
+        if (verdict.hasRegression()) {
+            return regressionSlots < CONFIRMATION_SLOTS
                     ? rollout
                     : rollout.ended(
                             State.STOPPED,
@@ -129,32 +129,32 @@ public final class RolloutPlan {
         if (rollout.state() == State.PAUSED) {
             return rollout;
         }
-        if (rollout.accepted()) {
+        if (rollout.wasAccepted()) {
             return endIfProven(rollout, workers, verdict, now);
         }
         if (workers.isEmpty()) {
             return rollout.ended(State.DONE, verdict, "", now);
         }
-        if (rollout.step().devices().isEmpty()) {
-            return addWorkers(rollout, workers, rollout.step().size());
+        if (rollout.currentStep().devices().isEmpty()) {
+            return addWorkers(rollout, workers, rollout.currentStep().size());
         }
-        boolean minElapsed = slots >= ActivityHistory.STEP_SLOTS;
+        boolean hasMinTimeElapsed = slotsInPhase >= ActivityHistory.MIN_STEP_SLOTS;
         // Without a changed microservice to test, there is no evidence to wait for.
-        boolean enough = verdict.enough()
-                || members(rollout, workers).stream()
-                        .allMatch(worker -> worker.tried().isEmpty());
-        boolean maxElapsed = slots >= ActivityHistory.MAX_STEP_SLOTS;
+        boolean hasEnoughEvidence = verdict.enough()
+                || workersInStep(rollout, workers).stream()
+                        .allMatch(worker -> worker.testActivity().isEmpty());
+        boolean hasMaxTimeElapsed = slotsInPhase >= ActivityHistory.MAX_STEP_SLOTS;
         return switch (phase(rollout, workers)) {
             case ALL_AWAY, DELIVERING, UNTRIED -> rollout;
             case WATCHING ->
-                (minElapsed && enough) || maxElapsed
-                        ? pass(rollout, workers, verdict, enough ? "" : FEW_KANBAN_NOTE, now)
+                (hasMinTimeElapsed && hasEnoughEvidence) || hasMaxTimeElapsed
+                        ? passStep(rollout, workers, verdict, hasEnoughEvidence ? "" : FEW_KANBAN_NOTE, now)
                         : rollout;
-            case UNDELIVERED -> minElapsed ? addSubstitutes(rollout, workers, verdict, now) : rollout;
+            case UNDELIVERED -> hasMinTimeElapsed ? addSubstitutes(rollout, workers, verdict, now) : rollout;
             case SILENT -> {
-                String why = RolloutMessages.names(rollout.step().devices())
+                String reason = RolloutMessages.formatNames(rollout.currentStep().devices())
                         + " took the change, and is unreachable or reports no metrics";
-                yield maxElapsed ? rollout.ended(State.STOPPED, verdict, why, now) : rollout;
+                yield hasMaxTimeElapsed ? rollout.ended(State.STOPPED, verdict, reason, now) : rollout;
             }
         };
     }
@@ -168,12 +168,12 @@ public final class RolloutPlan {
      */
     public static Rollout afterTrial(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, TrialVerdict trial, Instant now) {
-        boolean healthy = !verdict.worse() && verdict.givenUp().isEmpty();
+        boolean isHealthy = !verdict.hasRegression() && verdict.givenUp().isEmpty();
         return switch (trial.outcome()) {
             case HARM -> rollout.active() ? rollout.ended(State.STOPPED, verdict, trial.text(), now) : rollout;
             case SAME ->
-                rollout.state() == State.RUNNING && healthy
-                        ? pass(rollout, workers, verdict, trial.text(), now)
+                rollout.state() == State.RUNNING && isHealthy
+                        ? passStep(rollout, workers, verdict, trial.text(), now)
                         : rollout;
             case RUNNING, OPEN -> rollout;
         };
@@ -181,32 +181,32 @@ public final class RolloutPlan {
 
     /**
      * Ends the evaluation once every changed microservice has processed enough kanban, or after
-     * {@link #MAX_EVALUATION}.
+     * {@link #MAX_EVALUATION_TIME}.
      */
     private static Rollout endIfProven(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
-        List<AffectedWorker> evaluated = workers.stream()
-                .filter(worker -> rollout.evaluates(worker.name()))
+        List<AffectedWorker> evaluatedWorkers = workers.stream()
+                .filter(worker -> rollout.shouldEvaluate(worker.name()))
                 .toList();
-        return undertested(evaluated, sum -> sum.kanban() >= Activity.ENOUGH_KANBAN)
+        return servicesLackingActivity(evaluatedWorkers, sum -> sum.kanbanCount() >= Activity.MIN_SAMPLE_SIZE)
                                 .isEmpty()
-                        || now.isAfter(rollout.startedAt().plus(MAX_EVALUATION))
+                        || now.isAfter(rollout.startedAt().plus(MAX_EVALUATION_TIME))
                 ? rollout.ended(rollout.state(), verdict, "", now)
                 : rollout;
     }
 
     /** Returns the changed microservices whose total activity on these workers is insufficient. */
-    private static List<String> undertested(List<AffectedWorker> workers, Predicate<Activity> suffices) {
+    private static List<String> servicesLackingActivity(List<AffectedWorker> workers, Predicate<Activity> isSufficient) {
         Map<String, Activity> sums = new TreeMap<>();
         workers.forEach(
-                worker -> worker.tried().forEach((name, activity) -> sums.merge(name, activity, Activity::plus)));
-        sums.values().removeIf(suffices);
+                worker -> worker.testActivity().forEach((name, activity) -> sums.merge(name, activity, Activity::plus)));
+        sums.values().removeIf(isSufficient);
         return List.copyOf(sums.keySet());
     }
 
-    private static List<AffectedWorker> members(Rollout rollout, List<AffectedWorker> workers) {
+    private static List<AffectedWorker> workersInStep(Rollout rollout, List<AffectedWorker> workers) {
         return workers.stream()
-                .filter(worker -> rollout.step().devices().contains(worker.name()))
+                .filter(worker -> rollout.currentStep().devices().contains(worker.name()))
                 .toList();
     }
 
@@ -218,24 +218,24 @@ public final class RolloutPlan {
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
         Rollout extended = rollout.atLastStep()
                 ? rollout
-                : addWorkers(rollout, workers, rollout.step().size());
+                : addWorkers(rollout, workers, rollout.currentStep().size());
         return extended.equals(rollout) && rollout.current() > 0
-                ? pass(rollout, workers, verdict, "no device took it", now)
+                ? passStep(rollout, workers, verdict, "no device took it", now)
                 : extended;
     }
 
     /** Completes the current step and starts the next, skipping steps for which no worker is available. */
-    private static Rollout pass(
+    private static Rollout passStep(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, String note, Instant now) {
-        Rollout noted =
-                note.isEmpty() ? rollout : rollout.withStep(rollout.step().devices(), note);
+        Rollout withNote =
+                note.isEmpty() ? rollout : rollout.withStep(rollout.currentStep().devices(), note);
         if (rollout.atLastStep()) {
-            return endIfProven(noted.with(State.DONE), workers, verdict, now);
+            return endIfProven(withNote.withState(State.DONE), workers, verdict, now);
         }
-        Rollout next = noted.atNextStep();
-        Rollout started = addWorkers(next, workers, next.step().size());
-        return started.step().devices().isEmpty()
-                ? pass(started, workers, verdict, "no device was there", now)
+        Rollout next = withNote.atNextStep();
+        Rollout started = addWorkers(next, workers, next.currentStep().size());
+        return started.currentStep().devices().isEmpty()
+                ? passStep(started, workers, verdict, "no device was there", now)
                 : started;
     }
 
@@ -246,37 +246,37 @@ public final class RolloutPlan {
      * part by now.
      */
     private static Rollout addWorkers(Rollout rollout, List<AffectedWorker> workers, int count) {
-        Set<String> reached = new HashSet<>();
-        rollout.steps().forEach(step -> reached.addAll(step.devices()));
-        List<String> devices = new ArrayList<>(rollout.step().devices());
-        Set<Set<String>> tried = new HashSet<>();
+        Set<String> reachedWorkers = new HashSet<>();
+        rollout.steps().forEach(step -> reachedWorkers.addAll(step.devices()));
+        List<String> devices = new ArrayList<>(rollout.currentStep().devices());
+        Set<Set<String>> coveredServiceSets = new HashSet<>();
         workers.stream()
-                .filter(worker -> reached.contains(worker.name()))
-                .forEach(worker -> tried.add(worker.microservices()));
+                .filter(worker -> reachedWorkers.contains(worker.name()))
+                .forEach(worker -> coveredServiceSets.add(worker.microservices()));
         // The smallest worker is the best, and false sorts before true.
-        Comparator<AffectedWorker> best = Comparator.comparing((AffectedWorker worker) -> !worker.willing())
-                .thenComparing(worker -> !worker.first())
-                .thenComparing(AffectedWorker::troubled)
-                .thenComparing(worker -> tried.contains(worker.microservices()))
-                .thenComparing(AffectedWorker::idle)
+        Comparator<AffectedWorker> preference = Comparator.comparing((AffectedWorker worker) -> !worker.wouldAccept())
+                .thenComparing(worker -> !worker.isPreferredFirst())
+                .thenComparing(AffectedWorker::hasAlert)
+                .thenComparing(worker -> coveredServiceSets.contains(worker.microservices()))
+                .thenComparing(AffectedWorker::isIdle)
                 .thenComparing(AffectedWorker::name);
         if (rollout.atLastStep()) {
-            unreached(workers, reached).forEach(worker -> devices.add(worker.name()));
+            unreachedWorkers(workers, reachedWorkers).forEach(worker -> devices.add(worker.name()));
         }
         for (int i = 0; i < count && !rollout.atLastStep(); i++) {
-            unreached(workers, reached)
-                    .filter(AffectedWorker::connected)
-                    .min(best)
+            unreachedWorkers(workers, reachedWorkers)
+                    .filter(AffectedWorker::isAvailable)
+                    .min(preference)
                     .ifPresent(worker -> {
                         devices.add(worker.name());
-                        reached.add(worker.name());
-                        tried.add(worker.microservices());
+                        reachedWorkers.add(worker.name());
+                        coveredServiceSets.add(worker.microservices());
                     });
         }
-        return rollout.withStep(devices, rollout.step().note());
+        return rollout.withStep(devices, rollout.currentStep().note());
     }
 
-    private static Stream<AffectedWorker> unreached(List<AffectedWorker> workers, Set<String> reached) {
-        return workers.stream().filter(worker -> !reached.contains(worker.name()));
+    private static Stream<AffectedWorker> unreachedWorkers(List<AffectedWorker> workers, Set<String> reachedWorkers) {
+        return workers.stream().filter(worker -> !reachedWorkers.contains(worker.name()));
     }
 }

@@ -28,7 +28,7 @@ public record RolloutState(
         Map<String, Map<String, Baseline>> baselines) {
 
     /** The number of accepted versions to remember. It exceeds the number of revisions that a rollback can reach. */
-    private static final int MAX_ACCEPTED = 100;
+    private static final int MAX_ACCEPTED_VERSIONS = 100;
 
     /**
      * A version of the master's services.yml.
@@ -61,16 +61,16 @@ public record RolloutState(
     }
 
     /** Returns whether the target was rolled back. It may still be the content of services.yml. */
-    public boolean rolledBack() {
-        return rollout != null && rollout.rolledBack();
+    public boolean wasRolledBack() {
+        return rollout != null && rollout.wasRolledBack();
     }
 
     /**
      * Returns whether this services.yml is the rolled-back target. The content also matches if it lacks some of the
      * target's pins, as a file edited on disk does. Pins are the program versions that AION writes into the text.
      */
-    public boolean hasRolledBack(byte[] content) {
-        return rolledBack()
+    public boolean matchesRolledBackTarget(byte[] content) {
+        return wasRolledBack()
                 && !Arrays.equals(earlier.bytes(), content)
                 && ProgramPins.equalIgnoringPins(target.bytes(), content)
                 && ProgramPins.read(target.bytes())
@@ -80,12 +80,12 @@ public record RolloutState(
 
     /** Returns the release that the master itself runs. */
     public Release inEffect() {
-        return rolledBack() ? earlier : target;
+        return wasRolledBack() ? earlier : target;
     }
 
     /** Returns the last accepted release, to which a further change would be rolled back. */
-    public Release base() {
-        return rollout == null || rollout.accepted() ? target : earlier;
+    public Release baseRelease() {
+        return rollout == null || rollout.wasAccepted() ? target : earlier;
     }
 
     /** Returns whether the release was accepted before, so that returning to it needs no roll-out. */
@@ -98,21 +98,21 @@ public record RolloutState(
      * acceptance of all later ones.
      */
     public RolloutState withoutRollout(Release next) {
-        List<String> all = acceptedVersions();
+        List<String> versions = acceptedVersions();
         // Drop the next release and all later ones from the list. Keep the baselines only when returning to the base
         // release, which is the last in the list.
-        int index = all.indexOf(next.version());
+        int index = versions.indexOf(next.version());
         return new RolloutState(
                 next,
                 next,
-                index < 0 ? all : List.copyOf(all.subList(0, index)),
+                index < 0 ? versions : List.copyOf(versions.subList(0, index)),
                 null,
-                index == all.size() - 1 ? baselines : Map.of());
+                index == versions.size() - 1 ? baselines : Map.of());
     }
 
-    /** Returns the state for a new roll-out from {@link #base}. */
-    public RolloutState rollingOut(Release next, Rollout started, Map<String, Map<String, Baseline>> measured) {
-        return new RolloutState(base(), next, acceptedVersions(), started, measured);
+    /** Returns the state for a new roll-out from {@link #baseRelease}. */
+    public RolloutState withNewRollout(Release next, Rollout newRollout, Map<String, Map<String, Baseline>> newBaselines) {
+        return new RolloutState(baseRelease(), next, acceptedVersions(), newRollout, newBaselines);
     }
 
     /** Returns a copy with updated progress. */
@@ -128,11 +128,11 @@ public record RolloutState(
         return new RolloutState(earlier, next, accepted, rollout, baselines);
     }
 
-    /** Returns the accepted versions, ending with that of {@link #base}. */
+    /** Returns the accepted versions, ending with that of {@link #baseRelease}. */
     private List<String> acceptedVersions() {
-        List<String> all = new ArrayList<>(accepted);
-        all.remove(base().version());
-        all.add(base().version());
-        return List.copyOf(all.subList(Math.max(0, all.size() - MAX_ACCEPTED), all.size()));
+        List<String> versions = new ArrayList<>(accepted);
+        versions.remove(baseRelease().version());
+        versions.add(baseRelease().version());
+        return List.copyOf(versions.subList(Math.max(0, versions.size() - MAX_ACCEPTED_VERSIONS), versions.size()));
     }
 }

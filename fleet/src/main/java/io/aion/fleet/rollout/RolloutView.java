@@ -66,23 +66,23 @@ public record RolloutView(
             List<AffectedWorker> workers,
             StepVerdict verdict,
             String revision,
-            String previous,
+            String previousRevision,
             long secondsLeft,
             List<String> held,
-            boolean untried,
-            String trial) {
-        String sentence =
-                trial.isEmpty() ? "" : trial.substring(0, 1).toUpperCase(Locale.ROOT) + trial.substring(1) + ".";
+            boolean isUntestedTooLong,
+            String trialText) {
+        String trialSentence =
+                trialText.isEmpty() ? "" : trialText.substring(0, 1).toUpperCase(Locale.ROOT) + trialText.substring(1) + ".";
         List<StepView> steps = new ArrayList<>();
         for (Step step : rollout.steps()) {
             steps.add(
-                    new StepView(step.name(), state(rollout, steps.size()), step.size(), step.devices(), step.note()));
+                    new StepView(step.name(), stepState(rollout, steps.size()), step.size(), step.devices(), step.note()));
         }
         return new RolloutView(
-                rollout.accepted() ? "done" : rollout.state().name().toLowerCase(Locale.ROOT),
-                (RolloutMessages.summary(rollout, workers) + " " + sentence).strip(),
+                rollout.wasAccepted() ? "done" : rollout.state().name().toLowerCase(Locale.ROOT),
+                (RolloutMessages.summary(rollout, workers) + " " + trialSentence).strip(),
                 revision,
-                previous,
+                previousRevision,
                 rollout.startedAt(),
                 rollout.endedAt(),
                 secondsLeft,
@@ -90,22 +90,22 @@ public record RolloutView(
                 verdict.evidence(),
                 verdict.givenUp(),
                 workers.stream()
-                        .filter(worker -> !worker.connected() && !worker.held())
+                        .filter(worker -> !worker.isAvailable() && !worker.isHeld())
                         .map(AffectedWorker::name)
                         .toList(),
                 held,
-                untried,
-                sentence);
+                isUntestedTooLong,
+                trialSentence);
     }
 
-    private static String state(Rollout rollout, int step) {
-        if (rollout.steps().get(step).note().equals(Step.PROMOTED)
-                && (step < rollout.current() || rollout.accepted())) {
+    private static String stepState(Rollout rollout, int stepIndex) {
+        if (rollout.steps().get(stepIndex).note().equals(Step.PROMOTED_NOTE)
+                && (stepIndex < rollout.current() || rollout.wasAccepted())) {
             return "skipped";
         }
-        if (step < rollout.current() || rollout.state() == State.DONE) {
+        if (stepIndex < rollout.current() || rollout.state() == State.DONE) {
             return "passed";
         }
-        return step > rollout.current() ? "waiting" : rollout.active() ? "running" : "stopped";
+        return stepIndex > rollout.current() ? "waiting" : rollout.active() ? "running" : "stopped";
     }
 }

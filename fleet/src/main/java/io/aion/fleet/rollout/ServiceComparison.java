@@ -1,6 +1,6 @@
 package io.aion.fleet.rollout;
 
-import static io.aion.fleet.rollout.Activity.ENOUGH_KANBAN;
+import static io.aion.fleet.rollout.Activity.MIN_SAMPLE_SIZE;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,47 +25,47 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServiceComparison {
 
-    private static final int DEVIATIONS = 5;
+    private static final int MAX_STANDARD_DEVIATIONS = 5;
     private static final double MIN_RATE_RATIO = 0.7;
     private static final double MAX_TIME_RATIO = 2;
 
     /** The slowdown that is always tolerated, because scheduling jitter alone can double a shorter handling time. */
     private static final double NEGLIGIBLE_MILLIS = 5;
 
-    private static final int MIN_TIMED_KANBAN = 50;
+    private static final int MIN_KANBAN_FOR_TIMING = 50;
 
     /**
      * A measurement must span more than this many time slots of {@link ActivityHistory}. Counters reach the master late
      * and unevenly, so a shorter window gives no reliable rate.
      */
-    private static final int MIN_WINDOW = 3;
+    private static final int MIN_WINDOW_SLOTS = 3;
 
     private final String service;
-    private final List<ComparedWorker> changed;
-    private final List<ComparedWorker> others;
+    private final List<ComparedWorker> canaryWorkers;
+    private final List<ComparedWorker> controlWorkers;
 
     /** The current and the baseline activity, summed over a group of workers. */
-    private record GroupActivity(List<ComparedWorker> workers, Activity now, Activity before) {}
+    private record GroupActivity(List<ComparedWorker> workers, Activity current, Activity baseline) {}
 
-    ServiceComparison(String service, List<ComparedWorker> changed, List<ComparedWorker> others) {
+    ServiceComparison(String service, List<ComparedWorker> canaryWorkers, List<ComparedWorker> controlWorkers) {
         this.service = service;
-        this.changed = running(changed);
-        this.others = running(others);
+        this.canaryWorkers = filterRunningService(canaryWorkers);
+        this.controlWorkers = filterRunningService(controlWorkers);
     }
 
     List<Evidence> evidence() {
-        return Stream.of(deadLetters(), restarts(), time(), rate(), output(), errors())
+        return Stream.of(compareDeadLetters(), compareRestarts(), compareHandlingTime(), compareThroughput(), detectMissingOutput(), compareErrorLines())
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     boolean hasKanban() {
-        GroupActivity total = changedTotal();
-        return total.now().kanban() + total.before().kanban() > 0;
+        GroupActivity total = canaryTotal();
+        return total.current().kanbanCount() + total.baseline().kanbanCount() > 0;
     }
 
     boolean hasEnoughKanban() {
-        return settled(_ -> true).now().kanban() >= ENOUGH_KANBAN;
+        return stableActivity(_ -> true).current().kanbanCount() >= MIN_SAMPLE_SIZE;
     }
 
     /**
@@ -73,56 +73,56 @@ final class ServiceComparison {
      * includes the period in which the microservice restarted, because a restart causes no dead letters. With few
      * recent kanban, it uses the totals since the change. An empty service name stands for the whole device.
      */
-    Optional<Evidence> deadLetters() {
-        GroupActivity canary = sum(changed, worker -> {
+    Optional<Evidence> compareDeadLetters() {
+        GroupActivity canary = sumActivity(canaryWorkers, worker -> {
             Activity recent = worker.history().total(service);
             Activity total = worker.history().sinceChange(service);
-            return recent.kanban() < ENOUGH_KANBAN && total.seconds() > recent.seconds() ? total : recent;
+            return recent.kanbanCount() < MIN_SAMPLE_SIZE && total.seconds() > recent.seconds() ? total : recent;
         });
-        GroupActivity control = othersSinceChange();
-        ToDoubleFunction<Activity> kanban = activity -> activity.kanban() + activity.givenUp();
-        double count = kanban.applyAsDouble(canary.now());
-        if (count == 0) {
+        GroupActivity control = controlSinceChange();
+        ToDoubleFunction<Activity> attempts = activity -> activity.kanbanCount() + activity.givenUp();
+        double attemptCount = attempts.applyAsDouble(canary.current());
+        if (attemptCount == 0) {
             return Optional.empty();
         }
         // A baseline of N kanban can miss a failure rate of 1/N by chance. Tolerate that rate, but at least 0.1 % and
         // at most 1 %.
-        double minShare = Math.max(
-                0.001, 1 / Math.max(ENOUGH_KANBAN, (double) canary.before().kanban()));
-        double expected = count * (minShare + expectedRate(canary, control, Activity::givenUp, kanban));
-        boolean worse = exceeds(canary.now().givenUp(), expected, 3);
+        double toleratedShare = Math.max(
+                0.001, 1 / Math.max(MIN_SAMPLE_SIZE, (double) canary.baseline().kanbanCount()));
+        double expected = attemptCount * (toleratedShare + expectedRate(canary, control, Activity::givenUp, attempts));
+        boolean isRegression = exceedsThreshold(canary.current().givenUp(), expected, 3);
         String text = String.format(
                 Locale.ROOT,
                 "%s %d of %.0f kanban on %s",
                 service.isEmpty() ? "microservices gave up or lost" : service + " gave up",
-                canary.now().givenUp(),
-                count,
-                names(canary));
-        long before = canary.before().kanban() + canary.before().givenUp();
-        if (before > 0) {
-            text += "; before, " + canary.before().givenUp() + " of " + before;
+                canary.current().givenUp(),
+                attemptCount,
+                formatNames(canary));
+        long baselineAttempts = canary.baseline().kanbanCount() + canary.baseline().givenUp();
+        if (baselineAttempts > 0) {
+            text += "; before, " + canary.baseline().givenUp() + " of " + baselineAttempts;
         }
-        return toEvidence("givenUp", worse, canary, control, ratio(Activity::givenUp, kanban), text);
+        return toEvidence("givenUp", isRegression, canary, control, ratio(Activity::givenUp, attempts), text);
     }
 
     /**
      * Compares restarts and downtime. Backoff keeps the number of restarts low, so a crash loop shows mainly as
      * downtime.
      */
-    private Optional<Evidence> restarts() {
-        GroupActivity canary = changedTotal();
-        GroupActivity control = othersSinceChange();
-        Activity now = canary.now();
-        double usuallyDown = expectedRate(canary, control, Activity::downSeconds, Activity::seconds);
+    private Optional<Evidence> compareRestarts() {
+        GroupActivity canary = canaryTotal();
+        GroupActivity control = controlSinceChange();
+        Activity current = canary.current();
+        double usualDownShare = expectedRate(canary, control, Activity::downSeconds, Activity::seconds);
         // Beyond the usual values, tolerate being down for 25 % of the time, and 0.1 restarts a minute.
-        boolean down = hasWindow(canary, Long.MIN_VALUE) && now.downSeconds() > now.seconds() * (0.25 + usuallyDown);
+        boolean isDownTooLong = isMeasuredLongEnough(canary, Long.MIN_VALUE) && current.downSeconds() > current.seconds() * (0.25 + usualDownShare);
         double expected =
-                minutes(now) * (0.1 + expectedRate(canary, control, Activity::restarts, ServiceComparison::minutes));
-        String text = service + (down ? " does not keep running on " : " restarted on ") + names(canary) + ": "
-                + now.restarts() + " restarts" + beforeText(canary, Activity::restarts);
+                minutes(current) * (0.1 + expectedRate(canary, control, Activity::restarts, ServiceComparison::minutes));
+        String text = service + (isDownTooLong ? " does not keep running on " : " restarted on ") + formatNames(canary) + ": "
+                + current.restarts() + " restarts" + describePeriodAndBaseline(canary, Activity::restarts);
         return toEvidence(
                 "restarts",
-                down || exceeds(now.restarts(), expected, 3),
+                isDownTooLong || exceedsThreshold(current.restarts(), expected, 3),
                 canary,
                 control,
                 ratio(Activity::restarts, ServiceComparison::minutes),
@@ -130,18 +130,18 @@ final class ServiceComparison {
     }
 
     /** Compares the error lines in the logs. The expected rate is the usual one plus one line a minute. */
-    private Optional<Evidence> errors() {
+    private Optional<Evidence> compareErrorLines() {
         GroupActivity canary =
-                settled(worker -> worker.before(service).activity().seconds() > 0);
+                stableActivity(worker -> worker.baselineOf(service).activity().seconds() > 0);
         GroupActivity control = controlFor(canary, _ -> true);
-        Activity now = canary.now();
+        Activity current = canary.current();
         double expected =
-                minutes(now) * (1 + expectedRate(canary, control, Activity::errorLines, ServiceComparison::minutes));
-        String text = service + " logged " + now.errorLines() + " errors on " + names(canary)
-                + beforeText(canary, Activity::errorLines);
+                minutes(current) * (1 + expectedRate(canary, control, Activity::errorLines, ServiceComparison::minutes));
+        String text = service + " logged " + current.errorLines() + " errors on " + formatNames(canary)
+                + describePeriodAndBaseline(canary, Activity::errorLines);
         return toEvidence(
                 "errors",
-                hasWindow(canary, settledAt(canary)) && exceeds(now.errorLines(), expected, 20),
+                isMeasuredLongEnough(canary, firstStableSlot(canary)) && exceedsThreshold(current.errorLines(), expected, 20),
                 canary,
                 control,
                 ratio(Activity::errorLines, ServiceComparison::minutes),
@@ -149,91 +149,91 @@ final class ServiceComparison {
     }
 
     /** Compares the handling time per kanban, allowing for a slowdown that the control group shares. */
-    private Optional<Evidence> time() {
+    private Optional<Evidence> compareHandlingTime() {
         Predicate<ComparedWorker> hasBaseline =
-                worker -> worker.before(service).activity().handled() > 0;
-        GroupActivity canary = settled(hasBaseline);
+                worker -> worker.baselineOf(service).activity().handled() > 0;
+        GroupActivity canary = stableActivity(hasBaseline);
         GroupActivity control = controlFor(canary, hasBaseline);
-        if (canary.now().handled() == 0) {
+        if (canary.current().handled() == 0) {
             return Optional.empty();
         }
-        Function<Activity, @Nullable Double> millis = ratio(one -> one.workMicros() / 1_000.0, Activity::handled);
-        double now = orZero(millis.apply(canary.now()));
-        double before = orZero(millis.apply(canary.before()));
-        double controlBefore = orZero(millis.apply(control.before()));
-        double drift = controlBefore == 0 ? 1 : Math.max(1, orZero(millis.apply(control.now())) / controlBefore);
-        boolean worse = hasWindow(canary, settledAt(canary))
-                && Math.min(canary.now().handled(), canary.before().handled()) >= MIN_TIMED_KANBAN
-                && now > MAX_TIME_RATIO * before * drift + NEGLIGIBLE_MILLIS;
+        Function<Activity, @Nullable Double> millisPerKanban = ratio(activity -> activity.workMicros() / 1_000.0, Activity::handled);
+        double currentMillis = orZero(millisPerKanban.apply(canary.current()));
+        double baselineMillis = orZero(millisPerKanban.apply(canary.baseline()));
+        double controlBaselineMillis = orZero(millisPerKanban.apply(control.baseline()));
+        double drift = controlBaselineMillis == 0 ? 1 : Math.max(1, orZero(millisPerKanban.apply(control.current())) / controlBaselineMillis);
+        boolean isRegression = isMeasuredLongEnough(canary, firstStableSlot(canary))
+                && Math.min(canary.current().handled(), canary.baseline().handled()) >= MIN_KANBAN_FOR_TIMING
+                && currentMillis > MAX_TIME_RATIO * baselineMillis * drift + NEGLIGIBLE_MILLIS;
         String text = String.format(
-                Locale.ROOT, "%s takes %.0f ms a kanban on %s; before, %.0f ms", service, now, names(canary), before);
-        return toEvidence("time", worse, canary, control, millis, text);
+                Locale.ROOT, "%s takes %.0f ms a kanban on %s; before, %.0f ms", service, currentMillis, formatNames(canary), baselineMillis);
+        return toEvidence("time", isRegression, canary, control, millisPerKanban, text);
     }
 
     /**
-     * Compares the throughput. A drop counts if it is both large and more than {@link #DEVIATIONS} standard deviations.
+     * Compares the throughput. A drop counts if it is both large and more than {@link #MAX_STANDARD_DEVIATIONS} standard deviations.
      * Skips workers whose baseline rate is unknown (dispersion 0), and rewired ones, whose rate may differ by design.
      */
-    private Optional<Evidence> rate() {
-        Predicate<ComparedWorker> hasBaseline = worker -> worker.before(service).dispersion() > 0;
-        GroupActivity canary = settled(hasBaseline.and(worker -> !worker.rewired()));
+    private Optional<Evidence> compareThroughput() {
+        Predicate<ComparedWorker> hasBaseline = worker -> worker.baselineOf(service).dispersion() > 0;
+        GroupActivity canary = stableActivity(hasBaseline.and(worker -> !worker.isRewired()));
         GroupActivity control = controlFor(canary, hasBaseline);
-        double usual = 0;
+        double usualCount = 0;
         double variance = 0;
         for (ComparedWorker worker : canary.workers()) {
-            Baseline before = worker.before(service);
-            double seconds = settled(worker).seconds();
-            usual += before.rate() * seconds;
+            Baseline baseline = worker.baselineOf(service);
+            double seconds = stableActivity(worker).seconds();
+            usualCount += baseline.kanbanPerSecond() * seconds;
             // The baseline rate is an estimate too, and adds its own variance.
-            variance += before.dispersion()
-                    * before.rate()
+            variance += baseline.dispersion()
+                    * baseline.kanbanPerSecond()
                     * seconds
-                    * (1 + seconds / before.activity().seconds());
+                    * (1 + seconds / baseline.activity().seconds());
         }
-        long from = settledAt(canary);
-        double controlUsual = control.workers().stream()
-                .mapToDouble(worker -> worker.before(service).rate()
-                        * worker.history().since(from, service).seconds())
+        long fromSlot = firstStableSlot(canary);
+        double controlUsualCount = control.workers().stream()
+                .mapToDouble(worker -> worker.baselineOf(service).kanbanPerSecond()
+                        * worker.history().totalSince(fromSlot, service).seconds())
                 .sum();
         // The drift is the share of its usual throughput that the control group still reaches.
-        double drift = controlUsual == 0 ? 1 : Math.min(1, control.now().kanban() / controlUsual);
+        double drift = controlUsualCount == 0 ? 1 : Math.min(1, control.current().kanbanCount() / controlUsualCount);
         // The drift is an estimate too. A small control group can double the variance.
-        variance *= controlUsual == 0 ? 1 : 1 + Math.min(1, usual / controlUsual);
-        double expected = usual * drift;
-        long count = canary.now().kanban();
-        boolean worse = hasWindow(canary, from)
+        variance *= controlUsualCount == 0 ? 1 : 1 + Math.min(1, usualCount / controlUsualCount);
+        double expected = usualCount * drift;
+        long count = canary.current().kanbanCount();
+        boolean isRegression = isMeasuredLongEnough(canary, fromSlot)
                 && count < MIN_RATE_RATIO * expected
-                && expected - count > DEVIATIONS * Math.sqrt(variance);
-        Function<Activity, @Nullable Double> rate = ratio(Activity::kanban, Activity::seconds);
+                && expected - count > MAX_STANDARD_DEVIATIONS * Math.sqrt(variance);
+        Function<Activity, @Nullable Double> rate = ratio(Activity::kanbanCount, Activity::seconds);
         String text = String.format(
                 Locale.ROOT,
                 "%s does %.1f kanban a second on %s; before, %.1f",
                 service,
-                orZero(rate.apply(canary.now())),
-                names(canary),
-                orZero(rate.apply(canary.before())));
-        return toEvidence("rate", worse, canary, control, rate, text);
+                orZero(rate.apply(canary.current())),
+                formatNames(canary),
+                orZero(rate.apply(canary.baseline())));
+        return toEvidence("rate", isRegression, canary, control, rate, text);
     }
 
     /** Detects a microservice that still handles kanban but sends none. The throughput would not reveal that. */
-    private Optional<Evidence> output() {
+    private Optional<Evidence> detectMissingOutput() {
         Predicate<ComparedWorker> hasBaseline =
-                worker -> worker.before(service).activity().sent() >= ENOUGH_KANBAN;
-        GroupActivity canary = settled(hasBaseline.and(worker -> !worker.rewired()));
+                worker -> worker.baselineOf(service).activity().sent() >= MIN_SAMPLE_SIZE;
+        GroupActivity canary = stableActivity(hasBaseline.and(worker -> !worker.isRewired()));
         GroupActivity control = controlFor(canary, hasBaseline);
-        double usualShare = orZero(ratio(Activity::sent, Activity::handled).apply(canary.before()));
-        boolean worse = hasWindow(canary, settledAt(canary))
-                && canary.now().sent() == 0
-                && canary.now().handled() * usualShare >= ENOUGH_KANBAN
-                && (control.now().handled() == 0 || control.now().sent() > 0);
-        return worse
+        double usualOutputRatio = orZero(ratio(Activity::sent, Activity::handled).apply(canary.baseline()));
+        boolean isRegression = isMeasuredLongEnough(canary, firstStableSlot(canary))
+                && canary.current().sent() == 0
+                && canary.current().handled() * usualOutputRatio >= MIN_SAMPLE_SIZE
+                && (control.current().handled() == 0 || control.current().sent() > 0);
+        return isRegression
                 ? toEvidence(
                         "rate",
                         true,
                         canary,
                         control,
                         ratio(Activity::sent, Activity::seconds),
-                        service + " hands on no kanban on " + names(canary))
+                        service + " hands on no kanban on " + formatNames(canary))
                 : Optional.empty();
     }
 
@@ -241,7 +241,7 @@ final class ServiceComparison {
      * Returns whether a count of rare events is far above the expected value. The threshold is twice the expected
      * value, plus four standard deviations of a Poisson distribution, plus a fixed margin.
      */
-    private static boolean exceeds(long count, double expected, int margin) {
+    private static boolean exceedsThreshold(long count, double expected, int margin) {
         return count >= margin + 2 * expected + 4 * Math.sqrt(expected);
     }
 
@@ -252,64 +252,64 @@ final class ServiceComparison {
     private static double expectedRate(
             GroupActivity canary,
             GroupActivity control,
-            ToDoubleFunction<Activity> events,
-            ToDoubleFunction<Activity> per) {
-        Function<Activity, @Nullable Double> share = ratio(events, per);
-        double controlNow = orZero(share.apply(control.now()));
-        Double before = ratio(one -> events.applyAsDouble(one) + Math.sqrt(events.applyAsDouble(one)), per)
-                .apply(canary.before());
-        return before == null ? controlNow : before + Math.max(0, controlNow - orZero(share.apply(control.before())));
+            ToDoubleFunction<Activity> numerator,
+            ToDoubleFunction<Activity> denominator) {
+        Function<Activity, @Nullable Double> rate = ratio(numerator, denominator);
+        double controlRate = orZero(rate.apply(control.current()));
+        Double upperBaseline = ratio(activity -> numerator.applyAsDouble(activity) + Math.sqrt(numerator.applyAsDouble(activity)), denominator)
+                .apply(canary.baseline());
+        return upperBaseline == null ? controlRate : upperBaseline + Math.max(0, controlRate - orZero(rate.apply(control.baseline())));
     }
 
     private Optional<Evidence> toEvidence(
-            String figure,
-            boolean worse,
+            String metricName,
+            boolean isRegression,
             GroupActivity canary,
             GroupActivity control,
             Function<Activity, @Nullable Double> metric,
             String text) {
-        Double now = metric.apply(canary.now());
-        if (now == null) {
+        Double current = metric.apply(canary.current());
+        if (current == null) {
             return Optional.empty();
         }
         // Prefer a reason that is not empty.
         String reason = canary.workers().stream()
-                .map(worker -> worker.history().reason(service))
-                .max(Comparator.comparing(one -> !one.isEmpty()))
+                .map(worker -> worker.history().lastReason(service))
+                .max(Comparator.comparing(candidate -> !candidate.isEmpty()))
                 .orElse("");
         List<String> devices =
                 canary.workers().stream().map(ComparedWorker::name).toList();
         return Optional.of(new Evidence(
-                figure,
+                metricName,
                 service,
                 devices,
-                worse,
-                now,
-                metric.apply(canary.before()),
-                metric.apply(control.now()),
+                isRegression,
+                current,
+                metric.apply(canary.baseline()),
+                metric.apply(control.current()),
                 text,
                 reason));
     }
 
-    private GroupActivity changedTotal() {
-        return sum(changed, worker -> worker.history().total(service));
+    private GroupActivity canaryTotal() {
+        return sumActivity(canaryWorkers, worker -> worker.history().total(service));
     }
 
-    private GroupActivity othersSinceChange() {
-        long from = changed.stream()
-                .mapToLong(worker -> worker.history().changedAt())
+    private GroupActivity controlSinceChange() {
+        long fromSlot = canaryWorkers.stream()
+                .mapToLong(worker -> worker.history().changeSlot())
                 .min()
                 .orElse(Long.MAX_VALUE);
-        return sum(others, worker -> worker.history().since(from, service));
+        return sumActivity(controlWorkers, worker -> worker.history().totalSince(fromSlot, service));
     }
 
     /** Sums the canary group's activity since the microservice became stable. */
-    private GroupActivity settled(Predicate<ComparedWorker> filter) {
-        return sum(changed.stream().filter(filter).toList(), this::settled);
+    private GroupActivity stableActivity(Predicate<ComparedWorker> filter) {
+        return sumActivity(canaryWorkers.stream().filter(filter).toList(), this::stableActivity);
     }
 
-    private Activity settled(ComparedWorker worker) {
-        return worker.history().since(worker.history().settledAt(service), service);
+    private Activity stableActivity(ComparedWorker worker) {
+        return worker.history().totalSince(worker.history().firstStableSlot(service), service);
     }
 
     /**
@@ -317,32 +317,32 @@ final class ServiceComparison {
      * in both groups.
      */
     private GroupActivity controlFor(GroupActivity canary, Predicate<ComparedWorker> filter) {
-        long from = settledAt(canary);
-        return sum(
-                others.stream().filter(filter).toList(),
-                worker -> worker.history().since(from, service));
+        long fromSlot = firstStableSlot(canary);
+        return sumActivity(
+                controlWorkers.stream().filter(filter).toList(),
+                worker -> worker.history().totalSince(fromSlot, service));
     }
 
-    private long settledAt(GroupActivity canary) {
+    private long firstStableSlot(GroupActivity canary) {
         return canary.workers().stream()
-                .mapToLong(worker -> worker.history().settledAt(service))
+                .mapToLong(worker -> worker.history().firstStableSlot(service))
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns whether a canary worker has been measured for long enough since the slot {@code from}. */
-    private boolean hasWindow(GroupActivity canary, long from) {
-        return canary.workers().stream().anyMatch(worker -> worker.history().slotsSince(from, service) > MIN_WINDOW);
+    /** Returns whether a canary worker has been measured for long enough since the slot {@code fromSlot}. */
+    private boolean isMeasuredLongEnough(GroupActivity canary, long fromSlot) {
+        return canary.workers().stream().anyMatch(worker -> worker.history().countSlotsSince(fromSlot, service) > MIN_WINDOW_SLOTS);
     }
 
-    private GroupActivity sum(List<ComparedWorker> workers, Function<ComparedWorker, Activity> now) {
+    private GroupActivity sumActivity(List<ComparedWorker> workers, Function<ComparedWorker, Activity> currentActivity) {
         return new GroupActivity(
                 workers,
-                workers.stream().map(now).reduce(Activity.NONE, Activity::plus),
-                workers.stream().map(one -> one.before(service).activity()).reduce(Activity.NONE, Activity::plus));
+                workers.stream().map(currentActivity).reduce(Activity.NONE, Activity::plus),
+                workers.stream().map(worker -> worker.baselineOf(service).activity()).reduce(Activity.NONE, Activity::plus));
     }
 
-    private List<ComparedWorker> running(Collection<ComparedWorker> workers) {
+    private List<ComparedWorker> filterRunningService(Collection<ComparedWorker> workers) {
         return workers.stream()
                 .filter(worker -> worker.history().services().contains(service))
                 .toList();
@@ -350,7 +350,7 @@ final class ServiceComparison {
 
     private static Function<Activity, @Nullable Double> ratio(
             ToDoubleFunction<Activity> dividend, ToDoubleFunction<Activity> divisor) {
-        return one -> divisor.applyAsDouble(one) == 0 ? null : dividend.applyAsDouble(one) / divisor.applyAsDouble(one);
+        return activity -> divisor.applyAsDouble(activity) == 0 ? null : dividend.applyAsDouble(activity) / divisor.applyAsDouble(activity);
     }
 
     private static double orZero(@Nullable Double value) {
@@ -361,21 +361,21 @@ final class ServiceComparison {
         return activity.seconds() / 60;
     }
 
-    private static String names(GroupActivity canary) {
-        return RolloutMessages.names(
+    private static String formatNames(GroupActivity canary) {
+        return RolloutMessages.formatNames(
                 canary.workers().stream().map(ComparedWorker::name).toList());
     }
 
-    private static String beforeText(GroupActivity canary, ToDoubleFunction<Activity> events) {
-        int devices = canary.workers().size();
-        String now = String.format(Locale.ROOT, " in %.0f s", canary.now().seconds() / devices);
-        return canary.before().seconds() == 0
-                ? now
+    private static String describePeriodAndBaseline(GroupActivity canary, ToDoubleFunction<Activity> events) {
+        int deviceCount = canary.workers().size();
+        String periodText = String.format(Locale.ROOT, " in %.0f s", canary.current().seconds() / deviceCount);
+        return canary.baseline().seconds() == 0
+                ? periodText
                 : String.format(
                         Locale.ROOT,
                         "%s; before, %.0f in %.0f s",
-                        now,
-                        events.applyAsDouble(canary.before()),
-                        canary.before().seconds() / devices);
+                        periodText,
+                        events.applyAsDouble(canary.baseline()),
+                        canary.baseline().seconds() / deviceCount);
     }
 }

@@ -24,44 +24,44 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
     /**
      * Compares the changed workers with their own metrics from before the change, and with a control group.
      *
-     * @param changed the workers that run the change
-     * @param others the control group
+     * @param changedWorkers the workers that run the change
+     * @param controlGroup the control group
      */
-    public static StepVerdict of(List<ComparedWorker> changed, List<ComparedWorker> others) {
+    public static StepVerdict of(List<ComparedWorker> changedWorkers, List<ComparedWorker> controlGroup) {
         Set<String> services = new TreeSet<>();
-        Map<String, Long> givenUp = new TreeMap<>();
-        for (ComparedWorker worker : changed) {
+        Map<String, Long> deadLetterCounts = new TreeMap<>();
+        for (ComparedWorker worker : changedWorkers) {
             services.addAll(worker.history().services());
             // The services include the pseudo-service DEVICE, the total of the whole device. Take the largest count,
             // because that total can lag behind the count of one microservice.
             worker.history().services().stream()
                     .map(service -> worker.history().total(service).givenUp())
                     .filter(count -> count > 0)
-                    .forEach(count -> givenUp.merge(worker.name(), count, Math::max));
+                    .forEach(count -> deadLetterCounts.merge(worker.name(), count, Math::max));
         }
-        services.remove(ActivityHistory.DEVICE);
+        services.remove(ActivityHistory.WHOLE_DEVICE);
         List<Evidence> evidence = new ArrayList<>();
-        List<ServiceComparison> busy = new ArrayList<>();
+        List<ServiceComparison> busyServices = new ArrayList<>();
         for (String service : services) {
-            ServiceComparison comparison = new ServiceComparison(service, changed, others);
+            ServiceComparison comparison = new ServiceComparison(service, changedWorkers, controlGroup);
             evidence.addAll(comparison.evidence());
             if (comparison.hasKanban()) {
-                busy.add(comparison);
+                busyServices.add(comparison);
             }
         }
         // If no microservice shows a regression, also check the device's total. Only that total includes every dead or
         // lost kanban.
         if (evidence.stream().noneMatch(Evidence::worse)) {
-            new ServiceComparison(ActivityHistory.DEVICE, changed, others)
-                    .deadLetters()
+            new ServiceComparison(ActivityHistory.WHOLE_DEVICE, changedWorkers, controlGroup)
+                    .compareDeadLetters()
                     .filter(Evidence::worse)
                     .ifPresent(evidence::add);
         }
         evidence.sort(Comparator.comparing(metric -> !metric.worse()));
         return new StepVerdict(
                 List.copyOf(evidence),
-                !busy.isEmpty() && busy.stream().allMatch(ServiceComparison::hasEnoughKanban),
-                givenUp);
+                !busyServices.isEmpty() && busyServices.stream().allMatch(ServiceComparison::hasEnoughKanban),
+                deadLetterCounts);
     }
 
     /**
@@ -69,20 +69,20 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
      * the changed microservices. Rates and handling times vary between work shifts, and unchanged microservices restart
      * for unrelated reasons.
      *
-     * @param changed the names of the changed microservices
+     * @param changedServices the names of the changed microservices
      */
-    public StepVerdict onlyFailures(Set<String> changed) {
+    public StepVerdict onlyFailures(Set<String> changedServices) {
         return new StepVerdict(
                 evidence.stream()
                         .filter(metric -> metric.figure().equals("givenUp")
-                                || (metric.figure().equals("restarts") && changed.contains(metric.microservice())))
+                                || (metric.figure().equals("restarts") && changedServices.contains(metric.microservice())))
                         .toList(),
                 enough,
                 givenUp);
     }
 
     /** Returns whether there is a regression. If so, the first evidence describes it. */
-    public boolean worse() {
+    public boolean hasRegression() {
         return !evidence.isEmpty() && evidence.getFirst().worse();
     }
 }

@@ -48,11 +48,11 @@ public record TrialVerdict(Outcome outcome, String text) {
     /**
      * Evaluates a result.
      *
-     * @param changed the names of the changed microservices on the step's workers
-     * @param rewires whether edges or intervals change, so that equal outputs may go elsewhere
+     * @param changedServices the names of the changed microservices on the step's workers
+     * @param isRewired whether edges or intervals change, so that equal outputs may go elsewhere
      */
-    public static TrialVerdict of(String worker, TrialResult result, Set<String> changed, boolean rewires) {
-        String prefix = "in a trial on " + number(result.kanban()) + " logged kanban of " + worker + ", ";
+    public static TrialVerdict of(String worker, TrialResult result, Set<String> changedServices, boolean isRewired) {
+        String prefix = "in a trial on " + formatCount(result.kanban()) + " logged kanban of " + worker + ", ";
         for (Receiver receiver : result.regressions()) {
             // Some kanban may fail without the change too (gaveUpBefore), so the failures must more than double.
             if (receiver.failureCount() >= MIN_FAILURES && receiver.failureCount() > 2 * receiver.gaveUpBefore()) {
@@ -60,26 +60,26 @@ public record TrialVerdict(Outcome outcome, String text) {
             }
         }
         // Find the changed microservices that did not run, or got too few messages to prove anything.
-        List<String> unproven = changed.stream()
+        List<String> unprovenServices = changedServices.stream()
                 .filter(name -> result.ran().stream()
-                        .noneMatch(rule -> rule.name().equals(name) && rule.received() >= Activity.ENOUGH_KANBAN))
+                        .noneMatch(rule -> rule.name().equals(name) && rule.received() >= Activity.MIN_SAMPLE_SIZE))
                 .sorted()
                 .toList();
         if (result.differs()) {
-            return new TrialVerdict(Outcome.OPEN, prefix + differences(result));
+            return new TrialVerdict(Outcome.OPEN, prefix + describeDifferences(result));
         }
         if (!result.untried().isEmpty()) {
-            TrialResult.Untried first = result.untried().getFirst();
-            return new TrialVerdict(Outcome.OPEN, prefix + first.name() + " was not tried: " + first.text());
+            TrialResult.Untried firstUntried = result.untried().getFirst();
+            return new TrialVerdict(Outcome.OPEN, prefix + firstUntried.name() + " was not tried: " + firstUntried.text());
         }
-        if (!unproven.isEmpty() || rewires) {
-            String untested = rewires ? "the new wiring" : RolloutMessages.names(unproven);
+        if (!unprovenServices.isEmpty() || isRewired) {
+            String untested = isRewired ? "the new wiring" : RolloutMessages.formatNames(unprovenServices);
             return new TrialVerdict(Outcome.OPEN, prefix + "no output differs, but that does not prove " + untested);
         }
         return new TrialVerdict(Outcome.SAME, prefix + "no output differs");
     }
 
-    private static String differences(TrialResult result) {
+    private static String describeDifferences(TrialResult result) {
         String rules = Stream.concat(
                         result.regressions().stream().map(TrialVerdict::describeFailures),
                         result.ran().stream()
@@ -91,12 +91,12 @@ public record TrialVerdict(Outcome outcome, String text) {
     }
 
     private static String describeFailures(Receiver receiver) {
-        return receiver.name() + " gives up " + number(receiver.failureCount()) + " instead of "
-                + number(receiver.gaveUpBefore()) + ": "
+        return receiver.name() + " gives up " + formatCount(receiver.failureCount()) + " instead of "
+                + formatCount(receiver.gaveUpBefore()) + ": "
                 + receiver.givenUp().getFirst().subject();
     }
 
-    private static String number(long count) {
+    private static String formatCount(long count) {
         return String.format(Locale.ROOT, "%,d", count);
     }
 }

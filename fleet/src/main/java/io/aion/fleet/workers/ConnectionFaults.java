@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 public final class ConnectionFaults {
 
     /** The advice for two devices that have not joined (paired with) each other. The text applies on either device. */
-    public static final String HOW_TO_JOIN =
+    public static final String JOIN_ADVICE =
             "run 'aionctl device invite' on one of the two devices, and 'aionctl device join CODE' on the other";
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionFaults.class);
@@ -30,7 +30,7 @@ public final class ConnectionFaults {
     }
 
     /** Closes a socket, and only logs a failure. */
-    public static void close(Closeable socket) {
+    public static void closeQuietly(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {

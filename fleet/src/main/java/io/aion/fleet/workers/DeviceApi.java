@@ -48,11 +48,11 @@ public final class DeviceApi implements HealthSource {
 
     @Override
     public byte[] get(String path, Duration timeout) throws IOException {
-        LinkAnswer answer = call(LinkCall.get(path), timeout);
-        if (answer.status() != 200) {
-            throw new IOException(answer.problem());
+        LinkAnswer response = call(LinkCall.get(path), timeout);
+        if (response.status() != 200) {
+            throw new IOException(response.errorMessage());
         }
-        return answer.body();
+        return response.body();
     }
 
     /** Executes a request on this device. Failures are returned as error responses. */
@@ -61,19 +61,19 @@ public final class DeviceApi implements HealthSource {
         if (!path.startsWith("/api/") || OpenPath.isAmbiguous(path)) {
             return LinkAnswer.failed(400, "a call to another device needs a plain path below /api/");
         }
-        long deadline = System.nanoTime() + timeout.toNanos();
-        try (ServiceResponse answer = request(call, timeout).send()) {
-            if (answer.header("Content-Type").orElse("").startsWith("text/event-stream")) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        try (ServiceResponse response = request(call, timeout).send()) {
+            if (response.header("Content-Type").orElse("").startsWith("text/event-stream")) {
                 return LinkAnswer.failed(400, "events do not cross to another device; ask again and again instead");
             }
-            byte[] body = readBody(answer.body(), call.limit(), deadline);
+            byte[] body = readBody(response.body(), call.limit(), deadlineNanos);
             if (body.length > call.limit()) {
                 return LinkAnswer.failed(
                         502, "the answer has more than " + call.limit() + " bytes; ask for less, or on that device");
             }
             Map<String, String> headers = new HashMap<>();
-            RESPONSE_HEADERS.forEach(name -> answer.header(name).ifPresent(value -> headers.put(name, value)));
-            return new LinkAnswer(answer.status(), headers, body);
+            RESPONSE_HEADERS.forEach(name -> response.header(name).ifPresent(value -> headers.put(name, value)));
+            return new LinkAnswer(response.status(), headers, body);
         } catch (IllegalArgumentException e) {
             return LinkAnswer.failed(400, "this call can't be handed on: " + e.getMessage());
         } catch (SocketTimeoutException e) {
@@ -99,12 +99,12 @@ public final class DeviceApi implements HealthSource {
     }
 
     /** Reads a body, and stops once it exceeds the limit. */
-    private static byte[] readBody(InputStream in, int limit, long deadline) throws IOException {
+    private static byte[] readBody(InputStream in, int maxBytes, long deadlineNanos) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         byte[] buffer = new byte[8 << 10];
-        for (int read; body.size() <= limit && (read = in.read(buffer)) >= 0; ) {
-            body.write(buffer, 0, read);
-            if (System.nanoTime() - deadline > 0) {
+        for (int count; body.size() <= maxBytes && (count = in.read(buffer)) >= 0; ) {
+            body.write(buffer, 0, count);
+            if (System.nanoTime() - deadlineNanos > 0) {
                 throw new SocketTimeoutException();
             }
         }

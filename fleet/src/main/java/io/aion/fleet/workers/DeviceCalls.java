@@ -23,14 +23,14 @@ public final class DeviceCalls {
     private static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(5);
 
     /** The size limit that all responses share, so that a hundred of them fit into the master's heap. */
-    private static final int TOTAL_BYTES = 8 << 20;
+    private static final int MAX_TOTAL_RESPONSE_BYTES = 8 << 20;
 
-    private static final int MIN_BYTES = 64 << 10;
+    private static final int MIN_BYTES_PER_DEVICE = 64 << 10;
 
     private final WorkerLinks links;
     private final ServiceBrokerClient broker;
     private final DeviceApi api;
-    private final Supplier<String> ownName;
+    private final Supplier<String> localDeviceName;
 
     /**
      * One device's response to a request that went to all devices.
@@ -49,7 +49,7 @@ public final class DeviceCalls {
             JsonNode health) {
 
         /** Returns whether the device gave a definite answer, which includes "not found". */
-        boolean answered() {
+        boolean hasDefiniteAnswer() {
             return status == 200 || status == 404;
         }
     }
@@ -57,13 +57,13 @@ public final class DeviceCalls {
     /**
      * Creates an instance.
      *
-     * @param ownName provides this device's current name
+     * @param localDeviceName provides this device's current name
      */
-    public DeviceCalls(WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, Supplier<String> ownName) {
+    public DeviceCalls(WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, Supplier<String> localDeviceName) {
         this.links = links;
         this.broker = broker;
         this.api = api;
-        this.ownName = ownName;
+        this.localDeviceName = localDeviceName;
     }
 
     /**
@@ -72,8 +72,8 @@ public final class DeviceCalls {
      * @throws ProblemException if there is no such device
      */
     public LinkAnswer callOne(String device, LinkCall call) throws InterruptedException {
-        if (!device.equals(ownName.get()) && !links.isConnected(device)) {
-            JsonNode worker = workers().get(device);
+        if (!device.equals(localDeviceName.get()) && !links.isConnected(device)) {
+            JsonNode worker = fetchWorkers().get(device);
             if (worker == null) {
                 throw ProblemException.notFound("there is no worker '" + device + "'; 'aionctl get devices' lists all");
             }
@@ -91,44 +91,44 @@ public final class DeviceCalls {
      * @return the master's response, then those of the workers by name; empty if there are no workers
      */
     public List<DeviceAnswer> callAll(String path) throws InterruptedException {
-        Map<String, JsonNode> workers = workers();
+        Map<String, JsonNode> workers = fetchWorkers();
         workers.values().removeIf(DeviceCalls::runsOriginal);
         if (workers.isEmpty()) {
             return List.of();
         }
-        int share = Math.max(MIN_BYTES, TOTAL_BYTES / workers.size());
+        int bytesPerDevice = Math.max(MIN_BYTES_PER_DEVICE, MAX_TOTAL_RESPONSE_BYTES / workers.size());
         // The request has only viewer rights (false).
-        LinkCall call = new LinkCall("GET", path, Map.of(), new byte[0], false, share);
+        LinkCall call = new LinkCall("GET", path, Map.of(), new byte[0], false, bytesPerDevice);
         List<Callable<DeviceAnswer>> calls = new ArrayList<>();
-        calls.add(() -> query(ownName.get(), LinkCall.get(path), NullNode.getInstance()));
+        calls.add(() -> query(localDeviceName.get(), LinkCall.get(path), NullNode.getInstance()));
         workers.forEach((name, status) -> calls.add(() -> query(name, call, status)));
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            return threads.invokeAll(calls).stream().map(Future::resultNow).toList();
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            return executor.invokeAll(calls).stream().map(Future::resultNow).toList();
         }
     }
 
-    /** Calls one device. If it gives no definite answer, adds its last health report from {@code status}. */
-    private DeviceAnswer query(String device, LinkCall call, JsonNode status) throws InterruptedException {
-        LinkAnswer answer = call(device, call, BROADCAST_TIMEOUT);
-        JsonNode none = NullNode.getInstance();
-        DeviceAnswer fresh = new DeviceAnswer(
-                device, answer.status(), answer.status() == 200 ? answer.json() : none, answer.problem(), 0L, none);
-        if (fresh.answered()) {
-            return fresh;
+    /** Calls one device. If it gives no definite answer, adds its last health report from {@code workerStatus}. */
+    private DeviceAnswer query(String device, LinkCall call, JsonNode workerStatus) throws InterruptedException {
+        LinkAnswer response = call(device, call, BROADCAST_TIMEOUT);
+        JsonNode nullNode = NullNode.getInstance();
+        DeviceAnswer answer = new DeviceAnswer(
+                device, response.status(), response.status() == 200 ? response.json() : nullNode, response.errorMessage(), 0L, nullNode);
+        if (answer.hasDefiniteAnswer()) {
+            return answer;
         }
-        return status.hasNonNull("health")
+        return workerStatus.hasNonNull("health")
                 ? new DeviceAnswer(
                         device,
-                        fresh.status(),
-                        none,
-                        fresh.problem(),
-                        status.path("ageMs").asLong(0),
-                        status.path("health"))
-                : new DeviceAnswer(device, fresh.status(), none, fresh.problem(), null, none);
+                        answer.status(),
+                        nullNode,
+                        answer.problem(),
+                        workerStatus.path("ageMs").asLong(0),
+                        workerStatus.path("health"))
+                : new DeviceAnswer(device, answer.status(), nullNode, answer.problem(), null, nullNode);
     }
 
     private LinkAnswer call(String device, LinkCall call, Duration timeout) throws InterruptedException {
-        return device.equals(ownName.get()) ? api.call(call, timeout) : links.call(device, call, timeout);
+        return device.equals(localDeviceName.get()) ? api.call(call, timeout) : links.call(device, call, timeout);
     }
 
     private static boolean runsOriginal(JsonNode worker) {
@@ -136,7 +136,7 @@ public final class DeviceCalls {
     }
 
     /** Returns the entries of {@code GET /api/workers} by name. */
-    private Map<String, JsonNode> workers() throws InterruptedException {
+    private Map<String, JsonNode> fetchWorkers() throws InterruptedException {
         Map<String, JsonNode> workers = new LinkedHashMap<>();
         try {
             broker.workers().forEach(worker -> workers.put(worker.path("name").asString(""), worker));

@@ -27,19 +27,19 @@ public record FlowAcrossDevices(
         String flow, List<ObjectNode> hops, boolean complete, List<ObjectNode> parked, List<DeviceAnswer> missing) {
 
     /** Merges the devices' traces and dead letters. */
-    public static FlowAcrossDevices of(String flow, List<DeviceAnswer> traces, List<DeviceAnswer> parked) {
+    public static FlowAcrossDevices of(String flow, List<DeviceAnswer> traces, List<DeviceAnswer> deadLetters) {
         Map<String, DeviceAnswer> missing = new LinkedHashMap<>();
-        Stream.concat(traces.stream(), parked.stream())
-                .filter(answer -> !answer.answered())
+        Stream.concat(traces.stream(), deadLetters.stream())
+                .filter(answer -> !answer.hasDefiniteAnswer())
                 .forEach(answer -> missing.putIfAbsent(answer.device(), answer));
         return new FlowAcrossDevices(
                 flow,
-                parentsFirst(deduplicate(traces.stream()
+                sortParentsFirst(deduplicate(traces.stream()
                         .flatMap(trace -> tagWithDevice(trace, trace.body().path("hops")))
                         .toList())),
                 traces.stream().allMatch(trace -> trace.body().path("complete").asBoolean(true)),
-                parked.stream()
-                        .flatMap(list -> tagWithDevice(list, list.body()))
+                deadLetters.stream()
+                        .flatMap(answer -> tagWithDevice(answer, answer.body()))
                         .toList(),
                 List.copyOf(missing.values()));
     }
@@ -54,27 +54,27 @@ public record FlowAcrossDevices(
      * Removes duplicates. A kanban that crosses devices is logged by both devices, and only the sender's entry is kept.
      * The receiver's entry has the same ID or, after a broadcast, an ID derived from it.
      */
-    private static Map<String, ObjectNode> deduplicate(List<ObjectNode> all) {
+    private static Map<String, ObjectNode> deduplicate(List<ObjectNode> allHops) {
         // The first entry of each ID wins, so sort the sender's entry first. A sender's entry has the field toDevice,
         // and a receiver's entry has toService.
         Map<String, ObjectNode> hops = new LinkedHashMap<>();
-        all.stream()
+        allHops.stream()
                 .sorted(Comparator.comparing(
-                                (ObjectNode hop) -> text(hop, "toDevice").isEmpty())
-                        .thenComparing(hop -> !text(hop, "toService").isEmpty()))
-                .forEach(hop -> hops.putIfAbsent(text(hop, "id"), hop));
+                                (ObjectNode hop) -> stringField(hop, "toDevice").isEmpty())
+                        .thenComparing(hop -> !stringField(hop, "toService").isEmpty()))
+                .forEach(hop -> hops.putIfAbsent(stringField(hop, "id"), hop));
         // Drop the copies that a broadcast made, and attach their children to the original.
-        Map<String, String> originals = new HashMap<>();
+        Map<String, String> originalIdsByCopy = new HashMap<>();
         hops.forEach((id, hop) -> {
             String parent = hop.path("parents").path(0).asString("");
-            if (hops.containsKey(parent) && id.equals(KanbanId.derive(parent, text(hop, "device"), 0, 0))) {
-                originals.put(id, parent);
+            if (hops.containsKey(parent) && id.equals(KanbanId.derive(parent, stringField(hop, "device"), 0, 0))) {
+                originalIdsByCopy.put(id, parent);
             }
         });
-        hops.keySet().removeAll(originals.keySet());
+        hops.keySet().removeAll(originalIdsByCopy.keySet());
         for (ObjectNode hop : hops.values()) {
-            List<String> parents = parents(hop).stream()
-                    .map(parent -> originals.getOrDefault(parent, parent))
+            List<String> parents = parentIds(hop).stream()
+                    .map(parent -> originalIdsByCopy.getOrDefault(parent, parent))
                     .toList();
             parents.forEach(hop.putArray("parents")::add);
         }
@@ -82,15 +82,15 @@ public record FlowAcrossDevices(
     }
 
     /** Sorts topologically, and otherwise by time. Time alone is unreliable, because the devices' clocks differ. */
-    private static List<ObjectNode> parentsFirst(Map<String, ObjectNode> hops) {
-        Map<String, List<ObjectNode>> children = new HashMap<>();
+    private static List<ObjectNode> sortParentsFirst(Map<String, ObjectNode> hops) {
+        Map<String, List<ObjectNode>> childrenByParent = new HashMap<>();
         Queue<ObjectNode> ready = new PriorityQueue<>(
-                Comparator.comparing((ObjectNode hop) -> text(hop, "sent")).thenComparing(hop -> text(hop, "id")));
+                Comparator.comparing((ObjectNode hop) -> stringField(hop, "sent")).thenComparing(hop -> stringField(hop, "id")));
         for (ObjectNode hop : hops.values()) {
-            parents(hop)
-                    .forEach(parent -> children.computeIfAbsent(parent, _ -> new ArrayList<>())
+            parentIds(hop)
+                    .forEach(parent -> childrenByParent.computeIfAbsent(parent, _ -> new ArrayList<>())
                             .add(hop));
-            if (parents(hop).stream().noneMatch(hops::containsKey)) {
+            if (parentIds(hop).stream().noneMatch(hops::containsKey)) {
                 ready.add(hop);
             }
         }
@@ -98,10 +98,10 @@ public record FlowAcrossDevices(
         List<ObjectNode> ordered = new ArrayList<>();
         while (!ready.isEmpty()) {
             ObjectNode hop = ready.remove();
-            if (remaining.remove(text(hop, "id")) != null) {
+            if (remaining.remove(stringField(hop, "id")) != null) {
                 ordered.add(hop);
-                children.getOrDefault(text(hop, "id"), List.of()).stream()
-                        .filter(child -> parents(child).stream().noneMatch(remaining::containsKey))
+                childrenByParent.getOrDefault(stringField(hop, "id"), List.of()).stream()
+                        .filter(child -> parentIds(child).stream().noneMatch(remaining::containsKey))
                         .forEach(ready::add);
             }
         }
@@ -110,11 +110,11 @@ public record FlowAcrossDevices(
         return ordered;
     }
 
-    private static List<String> parents(JsonNode hop) {
+    private static List<String> parentIds(JsonNode hop) {
         return hop.path("parents").valueStream().map(id -> id.asString("")).toList();
     }
 
-    private static String text(JsonNode hop, String key) {
+    private static String stringField(JsonNode hop, String key) {
         return hop.path(key).asString("");
     }
 }

@@ -10,11 +10,11 @@ import java.util.Optional;
 public interface JoinedDevices {
 
     /** Returns the public key of each joined device, by name. */
-    Map<String, String> keys();
+    Map<String, String> publicKeys();
 
     /** Returns the public key of a device that has joined or has a key in services.yml. */
-    Optional<String> keyOf(String device);
+    Optional<String> publicKeyOf(String device);
 
     /** Returns why the list of trusted devices is unreadable, or an empty string. */
-    String fault();
+    String loadError();
 }

@@ -41,13 +41,13 @@ final class JsonSocket implements AutoCloseable {
     /**
      * Reads the next message.
      *
-     * @param limit the maximum size in bytes
+     * @param maxBytes the maximum size in bytes
      */
-    <T> T receive(Class<T> type, int limit) throws IOException {
+    <T> T receive(Class<T> type, int maxBytes) throws IOException {
         try {
             int length = in.readInt();
-            if (length < 1 || length > limit) {
-                throw new IOException("a message of " + length + " bytes came, where " + limit + " are allowed");
+            if (length < 1 || length > maxBytes) {
+                throw new IOException("a message of " + length + " bytes came, where " + maxBytes + " are allowed");
             }
             byte[] json = new byte[length];
             in.readFully(json);
@@ -71,6 +71,6 @@ final class JsonSocket implements AutoCloseable {
 
     @Override
     public void close() {
-        ConnectionFaults.close(socket);
+        ConnectionFaults.closeQuietly(socket);
     }
 }

@@ -27,7 +27,7 @@ public record LinkAnswer(int status, Map<String, String> headers, byte[] body) {
     }
 
     /** Returns the error message, or an empty string on success. */
-    public String problem() {
+    public String errorMessage() {
         return status < 300 ? "" : json().path("detail").asString("status " + status);
     }
 

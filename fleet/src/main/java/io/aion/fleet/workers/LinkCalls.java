@@ -16,26 +16,26 @@ import java.util.function.Function;
 final class LinkCalls implements AutoCloseable {
 
     /** The maximum number of concurrent requests per direction. A browser makes up to six, and each may hold 4 MiB. */
-    private static final int MAX_CONCURRENT = 16;
+    private static final int MAX_CONCURRENT_CALLS = 16;
 
     private final JsonSocket socket;
-    private final String peer;
+    private final String peerName;
     private final Function<LinkCall, LinkAnswer> handler;
-    private final AtomicLong ids = new AtomicLong();
-    private final Map<Long, CompletableFuture<LinkAnswer>> pending = new ConcurrentHashMap<>();
-    private final Semaphore outgoing = new Semaphore(MAX_CONCURRENT, true);
-    private final Semaphore incoming = new Semaphore(MAX_CONCURRENT);
+    private final AtomicLong lastRequestId = new AtomicLong();
+    private final Map<Long, CompletableFuture<LinkAnswer>> pendingResponses = new ConcurrentHashMap<>();
+    private final Semaphore outgoingPermits = new Semaphore(MAX_CONCURRENT_CALLS, true);
+    private final Semaphore incomingPermits = new Semaphore(MAX_CONCURRENT_CALLS);
     private volatile boolean closed;
 
     /**
      * Creates a multiplexer.
      *
-     * @param peer the peer's device name
+     * @param peerName the peer's device name
      * @param handler answers the peer's requests, each on its own thread
      */
-    LinkCalls(JsonSocket socket, String peer, Function<LinkCall, LinkAnswer> handler) {
+    LinkCalls(JsonSocket socket, String peerName, Function<LinkCall, LinkAnswer> handler) {
         this.socket = socket;
-        this.peer = peer;
+        this.peerName = peerName;
         this.handler = handler;
     }
 
@@ -47,27 +47,27 @@ final class LinkCalls implements AutoCloseable {
     LinkAnswer call(LinkCall call, Duration timeout) throws InterruptedException {
         if (call.body().length > LinkCall.MAX_BODY_BYTES) {
             return LinkAnswer.failed(
-                    413, "a call to " + peer + " may have at most " + LinkCall.MAX_BODY_BYTES + " bytes");
+                    413, "a call to " + peerName + " may have at most " + LinkCall.MAX_BODY_BYTES + " bytes");
         }
         long deadline = System.nanoTime() + timeout.toNanos();
-        if (!outgoing.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-            return busy(peer);
+        if (!outgoingPermits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            return busyResponse(peerName);
         }
-        long id = ids.incrementAndGet();
-        CompletableFuture<LinkAnswer> answer = new CompletableFuture<>();
-        pending.put(id, answer);
+        long id = lastRequestId.incrementAndGet();
+        CompletableFuture<LinkAnswer> response = new CompletableFuture<>();
+        pendingResponses.put(id, response);
         try {
             if (closed) {
-                return notConnected(peer);
+                return notConnected(peerName);
             }
             // Write on another thread: a write blocks on a dead link, and an interrupt would close the socket.
             Thread.ofVirtual().name("link-call").start(() -> send(new LinkMessage(null, null, null, id, call, null)));
-            return answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            return LinkAnswer.failed(503, peer + " has not answered within " + timeout.toSeconds() + " s");
+            return LinkAnswer.failed(503, peerName + " has not answered within " + timeout.toSeconds() + " s");
         } finally {
-            pending.remove(id);
-            outgoing.release();
+            pendingResponses.remove(id);
+            outgoingPermits.release();
         }
     }
 
@@ -79,10 +79,10 @@ final class LinkCalls implements AutoCloseable {
         while (true) {
             LinkMessage message = socket.receive(LinkMessage.class, LinkMessage.MAX_BYTES);
             if (message.call() instanceof LinkCall call) {
-                Thread.ofVirtual().name("link-answer").start(() -> answer(message.id(), call));
+                Thread.ofVirtual().name("link-answer").start(() -> handleRequest(message.id(), call));
             } else if (message.answer() instanceof LinkAnswer answer) {
-                if (pending.get(message.id()) instanceof CompletableFuture<LinkAnswer> caller) {
-                    caller.complete(answer);
+                if (pendingResponses.get(message.id()) instanceof CompletableFuture<LinkAnswer> response) {
+                    response.complete(answer);
                 }
             } else {
                 return message;
@@ -90,24 +90,24 @@ final class LinkCalls implements AutoCloseable {
         }
     }
 
-    private void answer(long id, LinkCall call) {
+    private void handleRequest(long id, LinkCall call) {
         // The peer applies the same limit, but requests that have timed out there may still be running here.
-        if (!incoming.tryAcquire()) {
-            send(new LinkMessage(null, null, null, id, null, busy("the device")));
+        if (!incomingPermits.tryAcquire()) {
+            send(new LinkMessage(null, null, null, id, null, busyResponse("the device")));
             return;
         }
-        LinkAnswer answer;
+        LinkAnswer response;
         try {
-            answer = handler.apply(call);
+            response = handler.apply(call);
         } finally {
             // Release before responding, because the response lets the peer send its next request.
-            incoming.release();
+            incomingPermits.release();
         }
-        send(new LinkMessage(null, null, null, id, null, answer));
+        send(new LinkMessage(null, null, null, id, null, response));
     }
 
-    private static LinkAnswer busy(String device) {
-        return LinkAnswer.failed(503, device + " is busy with " + MAX_CONCURRENT + " other calls; try again");
+    private static LinkAnswer busyResponse(String device) {
+        return LinkAnswer.failed(503, device + " is busy with " + MAX_CONCURRENT_CALLS + " other calls; try again");
     }
 
     private void send(LinkMessage message) {
@@ -123,6 +123,6 @@ final class LinkCalls implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        pending.values().forEach(caller -> caller.complete(notConnected(peer)));
+        pendingResponses.values().forEach(response -> response.complete(notConnected(peerName)));
     }
 }

@@ -21,7 +21,7 @@ record LinkMessage(
         @Nullable LinkCall call,
         @Nullable LinkAnswer answer) {
 
-    static final LinkMessage HEARTBEAT = offering(null);
+    static final LinkMessage HEARTBEAT = ofPart(null);
 
     /**
      * The maximum message size. It fits the largest request body in Base64, plus path and headers. It also fits a
@@ -29,15 +29,15 @@ record LinkMessage(
      */
     static final int MAX_BYTES = 6 << 20;
 
-    static LinkMessage reporting(WorkerReport report) {
+    static LinkMessage ofReport(WorkerReport report) {
         return new LinkMessage(report, null, null, 0, null, null);
     }
 
-    static LinkMessage offering(@Nullable Assignment part) {
+    static LinkMessage ofPart(@Nullable Assignment part) {
         return new LinkMessage(null, part, null, 0, null, null);
     }
 
-    static LinkMessage refusing(String refusal) {
+    static LinkMessage ofRefusal(String refusal) {
         return new LinkMessage(null, null, refusal, 0, null, null);
     }
 }

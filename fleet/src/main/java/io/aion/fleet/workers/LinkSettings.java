@@ -5,13 +5,13 @@ import java.time.Duration;
 /**
  * The timeouts of the connection between a worker and its master. {@code SendAnythingProperties} explains the defaults.
  *
- * @param connectWithin the connection timeout
- * @param silence idle time after which a connection counts as lost
- * @param longestPause the maximum delay between two attempts
+ * @param connectTimeout the connection timeout
+ * @param idleTimeout idle time after which a connection counts as lost
+ * @param maxBackoff the maximum delay between two attempts
  */
-public record LinkSettings(Duration connectWithin, Duration silence, Duration longestPause) {
+public record LinkSettings(Duration connectTimeout, Duration idleTimeout, Duration maxBackoff) {
 
-    Duration heartbeat() {
-        return silence.dividedBy(3);
+    Duration heartbeatInterval() {
+        return idleTimeout.dividedBy(3);
     }
 }

@@ -20,15 +20,15 @@ import org.slf4j.LoggerFactory;
 public final class MasterChoice {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterChoice.class);
-    private static final String MASTER = "master";
-    private static final String KEY = "key";
-    private static final String MANAGES = "manages";
-    private static final String HOST = "host.";
-    private static final String PORT = "port.";
+    private static final String MASTER_PROPERTY = "master";
+    private static final String PUBLIC_KEY_PROPERTY = "key";
+    private static final String MANAGES_PROPERTY = "manages";
+    private static final String HOST_PREFIX = "host.";
+    private static final String PORT_PREFIX = "port.";
 
     private final AtomicFile file;
     private final JoinedDevices devices;
-    private volatile Properties entries = new Properties();
+    private volatile Properties properties = new Properties();
 
     /** Reads the file, if there is one. */
     public MasterChoice(Path path, JoinedDevices devices) {
@@ -37,34 +37,34 @@ public final class MasterChoice {
         try {
             Properties loaded = new Properties();
             loaded.load(new StringReader(file.read()));
-            entries = loaded;
+            properties = loaded;
         } catch (IOException | IllegalArgumentException e) {
             LOG.error("{} can't be read, so this device has no master: {}", path, e.toString());
         }
     }
 
     /**
-     * Returns the master: the device to which this device reports, even if its right to {@linkplain #manager manage}
+     * Returns the master: the device to which this device reports, even if its right to {@linkplain #managingMaster manage}
      * this device was revoked. Returns empty if the master was removed or has a new key.
      */
     public Optional<String> master() {
-        Properties snapshot = entries;
-        String name = snapshot.getProperty(MASTER, "");
-        return devices.keyOf(name)
-                .filter(key -> key.equals(snapshot.getProperty(KEY)))
+        Properties snapshot = properties;
+        String name = snapshot.getProperty(MASTER_PROPERTY, "");
+        return devices.publicKeyOf(name)
+                .filter(key -> key.equals(snapshot.getProperty(PUBLIC_KEY_PROPERTY)))
                 .map(_ -> name);
     }
 
     /** Returns the master if it currently has the right to replace this device's services.yml. */
-    public Optional<String> manager() {
-        return master().filter(_ -> Boolean.parseBoolean(entries.getProperty(MANAGES)));
+    public Optional<String> managingMaster() {
+        return master().filter(_ -> Boolean.parseBoolean(properties.getProperty(MANAGES_PROPERTY)));
     }
 
     /** Returns the address that a device had when it was joined or chosen as the master. */
     public Optional<MasterAddress> address(String device) {
-        Properties snapshot = entries;
-        String port = snapshot.getProperty(PORT + device, "");
-        return Optional.ofNullable(snapshot.getProperty(HOST + device))
+        Properties snapshot = properties;
+        String port = snapshot.getProperty(PORT_PREFIX + device, "");
+        return Optional.ofNullable(snapshot.getProperty(HOST_PREFIX + device))
                 .filter(_ -> port.matches("[0-9]{1,5}"))
                 .map(host -> new MasterAddress(device, host, Integer.parseInt(port)));
     }
@@ -72,8 +72,8 @@ public final class MasterChoice {
     /** Stores an address for {@link #address}. */
     public void storeAddress(MasterAddress address) throws IOException {
         update(next -> {
-            next.setProperty(HOST + address.name(), address.host());
-            next.setProperty(PORT + address.name(), Integer.toString(address.port()));
+            next.setProperty(HOST_PREFIX + address.name(), address.host());
+            next.setProperty(PORT_PREFIX + address.name(), Integer.toString(address.port()));
         });
     }
 
@@ -83,17 +83,17 @@ public final class MasterChoice {
      * @throws IOException if another device already manages it
      */
     public synchronized void allowManagement(String device) throws IOException {
-        String key = devices.keyOf(device).orElseThrow(() -> new IOException(device + " was removed"));
-        Optional<String> other = manager().filter(name -> !name.equals(device));
-        if (other.isPresent()) {
-            throw new IOException("'" + other.get()
-                    + "' manages this device already. To change that, run 'aionctl device allow " + other.get()
+        String key = devices.publicKeyOf(device).orElseThrow(() -> new IOException(device + " was removed"));
+        Optional<String> otherManager = managingMaster().filter(name -> !name.equals(device));
+        if (otherManager.isPresent()) {
+            throw new IOException("'" + otherManager.get()
+                    + "' manages this device already. To change that, run 'aionctl device allow " + otherManager.get()
                     + " --no-manage', then 'aionctl device allow " + device + " --manage'");
         }
         update(next -> {
-            next.setProperty(MASTER, device);
-            next.setProperty(KEY, key);
-            next.setProperty(MANAGES, "true");
+            next.setProperty(MASTER_PROPERTY, device);
+            next.setProperty(PUBLIC_KEY_PROPERTY, key);
+            next.setProperty(MANAGES_PROPERTY, "true");
         });
     }
 
@@ -101,31 +101,31 @@ public final class MasterChoice {
      * Stops accepting files from a device. That device still gets reports, and so can show why its changes are refused.
      */
     public synchronized void revokeManagement(String device) throws IOException {
-        if (device.equals(entries.getProperty(MASTER))) {
-            update(next -> next.remove(MANAGES));
+        if (device.equals(properties.getProperty(MASTER_PROPERTY))) {
+            update(next -> next.remove(MANAGES_PROPERTY));
         }
     }
 
     /** Clears the entries of a removed device, so that it has no old rights if it joins again. */
     public synchronized void forget(String device) throws IOException {
         update(next -> {
-            next.remove(HOST + device);
-            next.remove(PORT + device);
-            if (next.remove(MASTER, device)) {
-                next.remove(KEY);
-                next.remove(MANAGES);
+            next.remove(HOST_PREFIX + device);
+            next.remove(PORT_PREFIX + device);
+            if (next.remove(MASTER_PROPERTY, device)) {
+                next.remove(PUBLIC_KEY_PROPERTY);
+                next.remove(MANAGES_PROPERTY);
             }
         });
     }
 
     private synchronized void update(Consumer<Properties> change) throws IOException {
-        Properties next = (Properties) entries.clone();
+        Properties next = (Properties) properties.clone();
         change.accept(next);
-        if (!next.equals(entries)) {
+        if (!next.equals(properties)) {
             StringWriter text = new StringWriter();
             next.store(text, null);
             file.write(text.toString());
-            entries = next;
+            properties = next;
         }
     }
 }

@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
  * master generates for this worker), and answers the master's HTTP requests.
  *
  * <p>Reporting to a master and being managed by it are separate. {@link MasterChoice#master} is the device that gets
- * the reports. {@link MasterChoice#manager} returns that device only while it has the right to manage this one. Without
+ * the reports. {@link MasterChoice#managingMaster} returns that device only while it has the right to manage this one. Without
  * that right, the master's parts are discarded and its requests are refused.
  *
  * <p>One background thread connects, reports and installs. Each connection adds a thread that reads the master's
- * messages. Releasing {@code wake} ends the background thread's current wait.
+ * messages. Releasing {@code wakeSignal} ends the background thread's current wait.
  */
 public final class MasterLink implements AutoCloseable {
 
@@ -51,8 +51,8 @@ public final class MasterLink implements AutoCloseable {
      */
     private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final String NO_ANSWER = "it has not answered yet";
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
+    private static final String NO_ANSWER_MESSAGE = "it has not answered yet";
 
     /** Opens a worker's encrypted connection to its master. */
     @FunctionalInterface
@@ -67,48 +67,48 @@ public final class MasterLink implements AutoCloseable {
     }
 
     private final Dialer dialer;
-    private final MasterChoice choice;
+    private final MasterChoice masterChoice;
     private final ServiceBrokerClient broker;
     private final DeviceApi api;
-    private final HealthWatch health;
-    private final PartInstaller parts;
-    private final Supplier<ServicesFile> file;
+    private final HealthWatch healthWatch;
+    private final PartInstaller partInstaller;
+    private final Supplier<ServicesFile> servicesFile;
     private final LinkSettings settings;
     private final Backoff backoff;
     /** A random ID by which the master tells a reconnect from a second device with the same name. */
     private final long processId = new SecureRandom().nextLong();
 
-    private final Semaphore wake = new Semaphore(0);
+    private final Semaphore wakeSignal = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("master-link").unstarted(this::run);
-    private volatile @Nullable LinkCalls calls;
+    private volatile @Nullable LinkCalls currentSession;
     private volatile Runnable onStable = () -> {};
     private volatile boolean closed;
-    private volatile String fault = NO_ANSWER;
+    private volatile String disconnectReason = NO_ANSWER_MESSAGE;
 
     /**
      * Creates the link.
      *
-     * @param file provides this device's current services.yml
+     * @param servicesFile provides this device's current services.yml
      */
     public MasterLink(
             Dialer dialer,
-            MasterChoice choice,
+            MasterChoice masterChoice,
             ServiceBrokerClient broker,
             DeviceApi api,
-            HealthWatch health,
+            HealthWatch healthWatch,
             ProgramStore programs,
-            Supplier<ServicesFile> file,
+            Supplier<ServicesFile> servicesFile,
             LinkSettings settings) {
         this.dialer = dialer;
-        this.choice = choice;
+        this.masterChoice = masterChoice;
         this.broker = broker;
         this.api = api;
-        this.health = health;
-        parts = new PartInstaller(
-                broker, programs, path -> call(LinkCall.get(path), DeviceApi.TIMEOUT), file, wake::release);
-        this.file = file;
+        this.healthWatch = healthWatch;
+        partInstaller = new PartInstaller(
+                broker, programs, path -> call(LinkCall.get(path), DeviceApi.TIMEOUT), servicesFile, wakeSignal::release);
+        this.servicesFile = servicesFile;
         this.settings = settings;
-        backoff = new Backoff(FIRST_PAUSE, settings.longestPause(), 2);
+        backoff = new Backoff(INITIAL_BACKOFF, settings.maxBackoff(), 2);
     }
 
     /** Starts the background thread, which is idle while this device has no master. */
@@ -117,21 +117,21 @@ public final class MasterLink implements AutoCloseable {
     }
 
     /** Sets a listener that runs about once a second after a connection to the master has lasted 30 s. */
-    public void whileStable(Runnable listener) {
+    public void setStableListener(Runnable listener) {
         onStable = listener;
     }
 
     /** Returns why the master is not connected, or an empty string if it is. */
-    public String fault() {
-        return fault;
+    public String disconnectReason() {
+        return disconnectReason;
     }
 
     /**
-     * Calls the master, which answers only the paths in {@link WorkerLinks#OPEN_TO_WORKERS}. Without a connection, the
+     * Calls the master, which answers only the paths in {@link WorkerLinks#WORKER_READABLE_PATHS}. Without a connection, the
      * answer has the status 503.
      */
     public LinkAnswer call(LinkCall call, Duration timeout) throws InterruptedException {
-        LinkCalls current = calls;
+        LinkCalls current = currentSession;
         return current == null ? LinkCalls.notConnected("the master") : current.call(call, timeout);
     }
 
@@ -141,29 +141,29 @@ public final class MasterLink implements AutoCloseable {
      *
      * @throws IOException with a message for the operator, if the change fails
      */
-    public void manage(String device, boolean manages) throws IOException, InterruptedException {
-        if (!manages) {
-            choice.revokeManagement(device);
-            wake.release();
+    public void setManagedBy(String device, boolean mayManage) throws IOException, InterruptedException {
+        if (!mayManage) {
+            masterChoice.revokeManagement(device);
+            wakeSignal.release();
             return;
         }
-        List<MasterAddress> addresses = addresses(device);
+        List<MasterAddress> addresses = candidateAddresses(device);
         if (addresses.isEmpty()) {
             throw new IOException("a worker connects to its master, but this device has no address of '" + device
                     + "'. Give it an addr in devices of services.yml here. Or run 'aionctl device invite' there, and"
                     + " 'aionctl device join CODE --manage' here");
         }
-        if (choice.address(device).isEmpty()) {
-            choice.storeAddress(addresses.getFirst());
+        if (masterChoice.address(device).isEmpty()) {
+            masterChoice.storeAddress(addresses.getFirst());
         }
-        boolean masterChanged = !choice.master().equals(Optional.of(device));
-        choice.allowManagement(device);
-        if (masterChanged) {
-            fault = NO_ANSWER;
+        boolean isNewMaster = !masterChoice.master().equals(Optional.of(device));
+        masterChoice.allowManagement(device);
+        if (isNewMaster) {
+            disconnectReason = NO_ANSWER_MESSAGE;
         }
-        wake.release();
+        wakeSignal.release();
         long deadline = System.nanoTime() + REGISTRATION_TIMEOUT.toNanos();
-        while (!fault.isEmpty() && deadline - System.nanoTime() > 0) {
+        while (!disconnectReason.isEmpty() && deadline - System.nanoTime() > 0) {
             Thread.sleep(20);
         }
     }
@@ -172,12 +172,12 @@ public final class MasterLink implements AutoCloseable {
      * Returns the addresses to try. The address in services.yml comes first, so that a master can move. The stored
      * address is a fallback, so that a wrong address in services.yml cannot cut this worker off from its master.
      */
-    private List<MasterAddress> addresses(String master) {
+    private List<MasterAddress> candidateAddresses(String master) {
         Stream<MasterAddress> configured = Stream.ofNullable(
-                        file.get().devices().get(master))
+                        servicesFile.get().devices().get(master))
                 .filter(device -> !device.addr().isEmpty())
                 .map(device -> new MasterAddress(master, device.addr(), device.aionPort()));
-        return Stream.concat(configured, choice.address(master).stream())
+        return Stream.concat(configured, masterChoice.address(master).stream())
                 .distinct()
                 .toList();
     }
@@ -185,12 +185,12 @@ public final class MasterLink implements AutoCloseable {
     private void run() {
         try {
             while (!closed) {
-                Optional<String> master = choice.master();
+                Optional<String> master = masterChoice.master();
                 if (master.isEmpty()) {
-                    wake.acquire();
+                    wakeSignal.acquire();
                 } else {
-                    connect(master.get());
-                    wake.tryAcquire(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+                    connectAndRunSession(master.get());
+                    wakeSignal.tryAcquire(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
                 }
             }
         } catch (InterruptedException e) {
@@ -198,64 +198,64 @@ public final class MasterLink implements AutoCloseable {
         }
     }
 
-    private void connect(String master) throws InterruptedException {
+    private void connectAndRunSession(String master) throws InterruptedException {
         String reason = "it has no address here; join it again";
-        for (MasterAddress address : addresses(master)) {
+        for (MasterAddress address : candidateAddresses(master)) {
             try (JsonSocket socket =
-                    new JsonSocket(dialer.connect(address, settings.connectWithin()), settings.silence())) {
+                    new JsonSocket(dialer.connect(address, settings.connectTimeout()), settings.idleTimeout())) {
                 reason = runSession(address, socket);
                 break;
             } catch (IOException | RuntimeException e) {
                 reason = address.host() + ":" + address.port() + ": " + ConnectionFaults.describe(e);
             }
         }
-        if (!closed && !reason.equals(fault)) {
+        if (!closed && !reason.equals(disconnectReason)) {
             LOG.info("no connection to the master {}, so this device goes on with its file: {}", master, reason);
         }
-        fault = reason;
+        disconnectReason = reason;
     }
 
     /** Sends reports and installs parts until the connection ends, and returns the reason. */
     private String runSession(MasterAddress master, JsonSocket socket) throws InterruptedException {
-        parts.discardOffer();
+        partInstaller.discardOffer();
         AtomicReference<@Nullable String> endReason = new AtomicReference<>();
-        LinkCalls session = new LinkCalls(socket, master.name(), call -> answer(master.name(), call));
+        LinkCalls session = new LinkCalls(socket, master.name(), call -> handleRequest(master.name(), call));
         Thread reader = Thread.ofVirtual().name("master-reader").start(() -> {
             try (session) {
-                endReason.set(read(master.name(), session));
+                endReason.set(receiveMessages(master.name(), session));
             }
-            wake.release();
+            wakeSignal.release();
         });
         try {
-            WorkerReport sent = null;
-            long sentAt = 0;
+            WorkerReport lastReport = null;
+            long lastReportNanos = 0;
             long startNanos = System.nanoTime();
-            while (endReason.get() == null && choice.master().equals(Optional.of(master.name()))) {
-                if (choice.manager().equals(Optional.of(master.name()))) {
-                    parts.install(master.name());
+            while (endReason.get() == null && masterChoice.master().equals(Optional.of(master.name()))) {
+                if (masterChoice.managingMaster().equals(Optional.of(master.name()))) {
+                    partInstaller.install(master.name());
                 } else {
-                    parts.discardOffer();
+                    partInstaller.discardOffer();
                 }
-                if (fault.isEmpty() && System.nanoTime() - startNanos > STABLE_AFTER.toNanos()) {
+                if (disconnectReason.isEmpty() && System.nanoTime() - startNanos > STABLE_AFTER.toNanos()) {
                     onStable.run();
                 }
-                PartInstaller.Refusal refusal = parts.refusal();
+                PartInstaller.Refusal refusal = partInstaller.refusal();
                 WorkerReport report = new WorkerReport(
                         processId,
                         master,
-                        broker.status(),
-                        choice.manager().isPresent(),
+                        broker.fileStatus(),
+                        masterChoice.managingMaster().isPresent(),
                         refusal.version(),
                         refusal.reason(),
-                        health.latest(wake::release));
-                if (!report.equals(sent)
-                        || System.nanoTime() - sentAt > settings.heartbeat().toNanos()) {
-                    socket.send(LinkMessage.reporting(report));
-                    sent = report;
-                    sentAt = System.nanoTime();
+                        healthWatch.latestAndRefresh(wakeSignal::release));
+                if (!report.equals(lastReport)
+                        || System.nanoTime() - lastReportNanos > settings.heartbeatInterval().toNanos()) {
+                    socket.send(LinkMessage.ofReport(report));
+                    lastReport = report;
+                    lastReportNanos = System.nanoTime();
                 }
-                wake.tryAcquire(
-                        Math.min(POLL_INTERVAL.toMillis(), settings.heartbeat().toMillis()), TimeUnit.MILLISECONDS);
+                wakeSignal.tryAcquire(
+                        Math.min(POLL_INTERVAL.toMillis(), settings.heartbeatInterval().toMillis()), TimeUnit.MILLISECONDS);
             }
         } catch (IOException e) {
             endReason.compareAndSet(null, ConnectionFaults.describe(e));
@@ -264,12 +264,12 @@ public final class MasterLink implements AutoCloseable {
         socket.close();
         reader.join();
         // Discard the reader's wake-up, so that the backoff is not skipped.
-        wake.drainPermits();
-        return reason == null ? NO_ANSWER : reason;
+        wakeSignal.drainPermits();
+        return reason == null ? NO_ANSWER_MESSAGE : reason;
     }
 
-    private LinkAnswer answer(String master, LinkCall call) {
-        return choice.manager().equals(Optional.of(master))
+    private LinkAnswer handleRequest(String master, LinkCall call) {
+        return masterChoice.managingMaster().equals(Optional.of(master))
                 ? api.call(call, DeviceApi.TIMEOUT)
                 : LinkAnswer.failed(
                         403,
@@ -278,21 +278,21 @@ public final class MasterLink implements AutoCloseable {
     }
 
     /** Receives messages until the connection ends, and returns the reason. */
-    private String read(String master, LinkCalls session) {
+    private String receiveMessages(String master, LinkCalls session) {
         try {
             while (true) {
                 LinkMessage message = session.receive();
                 if (message.refusal() != null) {
                     return message.refusal();
                 }
-                calls = session;
-                if (!fault.isEmpty()) {
-                    fault = "";
+                currentSession = session;
+                if (!disconnectReason.isEmpty()) {
+                    disconnectReason = "";
                     backoff.reset();
                     LOG.info("connected to the master {}", master);
                 }
                 if (message.part() != null) {
-                    parts.offer(message.part());
+                    partInstaller.offer(message.part());
                 }
             }
         } catch (IOException e) {
@@ -303,7 +303,7 @@ public final class MasterLink implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        parts.close();
+        partInstaller.close();
         thread.interrupt();
     }
 }

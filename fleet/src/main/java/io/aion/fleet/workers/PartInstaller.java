@@ -30,13 +30,13 @@ final class PartInstaller implements AutoCloseable {
      * The number of consecutive unanswered fetches after which this worker refuses the part. A single unanswered fetch
      * only means a lost connection.
      */
-    private static final int MAX_UNANSWERED = 3;
+    private static final int MAX_UNANSWERED_FETCHES = 3;
 
     /**
      * The backoff after a failed fetch, as a multiple of the fetch's duration, so that a corrupt large file does not
      * saturate the link.
      */
-    private static final int PAUSE_FACTOR = 5;
+    private static final int BACKOFF_FACTOR = 5;
 
     /**
      * The reason why a part was not installed.
@@ -48,50 +48,50 @@ final class PartInstaller implements AutoCloseable {
     /**
      * A part to install.
      *
-     * @param fetched whether its programs have just been fetched
+     * @param isFetched whether its programs have just been fetched
      */
-    private record Offer(Assignment part, boolean fetched) {}
+    private record OfferedPart(Assignment part, boolean isFetched) {}
 
     private final ServiceBrokerClient broker;
     private final ProgramStore store;
-    private final ProgramFetch.Master master;
-    private final Supplier<ServicesFile> file;
-    private final Runnable wake;
-    private final AtomicReference<@Nullable Offer> offer = new AtomicReference<>();
+    private final ProgramFetch.MasterClient master;
+    private final Supplier<ServicesFile> servicesFile;
+    private final Runnable wakeUp;
+    private final AtomicReference<@Nullable OfferedPart> pendingOffer = new AtomicReference<>();
     /** The version of the part whose programs are being fetched; empty if there is none. */
-    private final AtomicReference<String> fetching = new AtomicReference<>("");
+    private final AtomicReference<String> fetchingVersion = new AtomicReference<>("");
 
     private volatile Refusal refusal = new Refusal("", "");
-    private volatile @Nullable Thread fetcher;
-    private int unanswered;
+    private volatile @Nullable Thread fetchThread;
+    private int unansweredFetches;
 
     /**
      * Creates an installer.
      *
-     * @param wake triggers a call of {@link #install} and a report
+     * @param wakeUp triggers a call of {@link #install} and a report
      */
     PartInstaller(
             ServiceBrokerClient broker,
             ProgramStore store,
-            ProgramFetch.Master master,
-            Supplier<ServicesFile> file,
-            Runnable wake) {
+            ProgramFetch.MasterClient master,
+            Supplier<ServicesFile> servicesFile,
+            Runnable wakeUp) {
         this.broker = broker;
         this.store = store;
         this.master = master;
-        this.file = file;
-        this.wake = wake;
+        this.servicesFile = servicesFile;
+        this.wakeUp = wakeUp;
     }
 
     /** Accepts the master's newest part. The master repeats the offer until the worker runs it. */
     void offer(Assignment part) {
-        offer.set(new Offer(part, false));
-        wake.run();
+        pendingOffer.set(new OfferedPart(part, false));
+        wakeUp.run();
     }
 
     /** Drops a pending part, which may be outdated by the next connection. */
     void discardOffer() {
-        offer.set(null);
+        pendingOffer.set(null);
     }
 
     Refusal refusal() {
@@ -103,8 +103,8 @@ final class PartInstaller implements AutoCloseable {
      * only one thread.
      */
     void install(String masterName) throws InterruptedException {
-        if (!(offer.getAndSet(null) instanceof Offer(Assignment part, boolean fetched))
-                || part.version().equals(fetching.get())) {
+        if (!(pendingOffer.getAndSet(null) instanceof OfferedPart(Assignment part, boolean isFetched))
+                || part.version().equals(fetchingVersion.get())) {
             return;
         }
         // Cancel the fetch for an older part.
@@ -112,20 +112,20 @@ final class PartInstaller implements AutoCloseable {
         try {
             // A pin is a comment in the part that names the version of a program folder.
             Map<String, String> pins = ProgramPins.read(part.text().getBytes(StandardCharsets.UTF_8));
-            Map<String, String> missing = pins.isEmpty() ? pins : broker.missingPrograms(pins);
-            if (missing.isEmpty()) {
+            Map<String, String> missingPrograms = pins.isEmpty() ? pins : broker.missingPrograms(pins);
+            if (missingPrograms.isEmpty()) {
                 broker.apply(masterName, part.text());
                 refusal = new Refusal("", "");
                 LOG.info(
                         "services.yml is now the part from the master {}; the file before it is a revision",
                         masterName);
-            } else if (fetched) {
+            } else if (isFetched) {
                 throw new IOException("its service broker does not see the programs that its send-anything has fetched;"
                         + " give both the same AION_HOME/programs");
             } else {
-                Thread previous = fetcher;
-                fetching.set(part.version());
-                fetcher = Thread.ofVirtual().name("program-fetch").start(() -> fetch(part, missing, previous));
+                Thread previousFetch = fetchThread;
+                fetchingVersion.set(part.version());
+                fetchThread = Thread.ofVirtual().name("program-fetch").start(() -> fetch(part, missingPrograms, previousFetch));
             }
         } catch (IOException e) {
             refuse(part, String.valueOf(e.getMessage()));
@@ -135,22 +135,22 @@ final class PartInstaller implements AutoCloseable {
     /**
      * Fetches the programs of a part.
      *
-     * @param previous the previous fetch, which must end first because it may write the same files
+     * @param previousFetch the previous fetch, which must end first because it may write the same files
      */
-    private void fetch(Assignment part, Map<String, String> programs, @Nullable Thread previous) {
+    private void fetch(Assignment part, Map<String, String> programs, @Nullable Thread previousFetch) {
         try {
-            awaitEnd(previous);
-            long start = System.nanoTime();
-            boolean fetched = fetchAll(part, programs);
+            awaitEnd(previousFetch);
+            long startNanos = System.nanoTime();
+            boolean succeeded = fetchAll(part, programs);
             // Back off if the master did answer, but the fetch failed.
-            if (!fetched && refusal.version().equals(part.version()) && unanswered == 0) {
-                Thread.sleep(Duration.ofNanos((System.nanoTime() - start) * PAUSE_FACTOR));
+            if (!succeeded && refusal.version().equals(part.version()) && unansweredFetches == 0) {
+                Thread.sleep(Duration.ofNanos((System.nanoTime() - startNanos) * BACKOFF_FACTOR));
             }
             // Unless the fetch was cancelled, mark it as finished. After a success, offer the part again for
             // installation.
-            if (!Thread.currentThread().isInterrupted() && fetching.compareAndSet(part.version(), "") && fetched) {
-                offer.compareAndSet(null, new Offer(part, true));
-                wake.run();
+            if (!Thread.currentThread().isInterrupted() && fetchingVersion.compareAndSet(part.version(), "") && succeeded) {
+                pendingOffer.compareAndSet(null, new OfferedPart(part, true));
+                wakeUp.run();
             }
         } catch (InterruptedException e) {
             LOG.debug("another part has come, or AION ends");
@@ -179,26 +179,26 @@ final class PartInstaller implements AutoCloseable {
                 // Two folders may have the same content.
                 if (!Files.isDirectory(store.versionPath(program.getValue()))) {
                     new ProgramUnpacker(store)
-                            .unpack(fetch.run(), file.get().programs().getOrDefault(folder, ""));
-                    LOG.info("the folder {} is here; {} bytes came from the master", folder, fetch.received());
+                            .unpack(fetch.download(), servicesFile.get().programs().getOrDefault(folder, ""));
+                    LOG.info("the folder {} is here; {} bytes came from the master", folder, fetch.bytesReceived());
                 }
                 // Ask whether the part is still assigned. If the master has rolled back to the part that already runs
                 // here, the master sends no offer that would cancel this fetch.
                 fetch.checkStillAssigned();
-                unanswered = 0;
+                unansweredFetches = 0;
             } catch (IOException | RuntimeException e) {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }
-                boolean noAnswer = e instanceof ProgramFetch.NoAnswerException;
+                boolean isUnanswered = e instanceof ProgramFetch.NoAnswerException;
                 // Count consecutive unanswered fetches. An answer resets the count to 0, and a fetch that received some
                 // bytes restarts it at 1.
-                unanswered = !noAnswer ? 0 : fetch.received() > 0 ? 1 : unanswered + 1;
-                if (!noAnswer || unanswered >= MAX_UNANSWERED) {
-                    boolean readable = e instanceof IOException && !(e instanceof FileSystemException);
+                unansweredFetches = !isUnanswered ? 0 : fetch.bytesReceived() > 0 ? 1 : unansweredFetches + 1;
+                if (!isUnanswered || unansweredFetches >= MAX_UNANSWERED_FETCHES) {
+                    boolean hasUserMessage = e instanceof IOException && !(e instanceof FileSystemException);
                     refuse(
                             part,
-                            "it can't fetch the folder " + folder + ": " + (readable ? e.getMessage() : e.toString()));
+                            "it can't fetch the folder " + folder + ": " + (hasUserMessage ? e.getMessage() : e.toString()));
                 }
                 return false;
             }
@@ -211,14 +211,14 @@ final class PartInstaller implements AutoCloseable {
             LOG.warn("the part from the master can't be applied: {}", reason);
         }
         refusal = new Refusal(part.version(), reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH)));
-        wake.run();
+        wakeUp.run();
     }
 
     /** Cancels a running fetch. */
     @Override
     public void close() {
-        fetching.set("");
-        if (fetcher instanceof Thread thread) {
+        fetchingVersion.set("");
+        if (fetchThread instanceof Thread thread) {
             thread.interrupt();
         }
     }

@@ -28,17 +28,17 @@ import java.util.stream.Collectors;
  */
 final class ProgramFetch {
 
-    private static final int MIN_PIECE = 8 << 10;
-    private static final int MAX_PIECE = 256 << 10;
+    private static final int MIN_PIECE_BYTES = 8 << 10;
+    private static final int MAX_PIECE_BYTES = 256 << 10;
 
     /** The target duration of a piece. A piece delays the worker's reports, so pieces shrink on a slow link. */
-    private static final Duration PIECE_TIME = Duration.ofSeconds(1);
+    private static final Duration TARGET_PIECE_DURATION = Duration.ofSeconds(1);
 
     /** Limits the file indexes per request, because they must fit into a URL. */
     private static final int MAX_FILES_PER_CALL = 200;
 
     /** Calls the master. */
-    interface Master {
+    interface MasterClient {
         LinkAnswer get(String path) throws InterruptedException;
     }
 
@@ -50,19 +50,19 @@ final class ProgramFetch {
     }
 
     private final ProgramStore store;
-    private final Master master;
-    private final String id;
-    private int pieceBytes = 4 * MIN_PIECE;
-    private long received;
+    private final MasterClient master;
+    private final String versionId;
+    private int pieceBytes = 4 * MIN_PIECE_BYTES;
+    private long bytesReceived;
 
-    ProgramFetch(ProgramStore store, Master master, String id) {
+    ProgramFetch(ProgramStore store, MasterClient master, String versionId) {
         this.store = store;
         this.master = master;
-        this.id = id;
+        this.versionId = versionId;
     }
 
-    long received() {
-        return received;
+    long bytesReceived() {
+        return bytesReceived;
     }
 
     /**
@@ -70,33 +70,33 @@ final class ProgramFetch {
      *
      * @throws IOException with a message for the operator, if that fails
      */
-    ProgramManifest run() throws IOException, InterruptedException {
-        Optional<ProgramManifest> stored = store.readManifest(id);
+    ProgramManifest download() throws IOException, InterruptedException {
+        Optional<ProgramManifest> stored = store.readManifest(versionId);
         ProgramManifest manifest = stored.isPresent() ? stored.get() : fetchManifest();
         store.add(manifest);
         List<ProgramFile> files = manifest.files();
-        List<Integer> missing = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
-        long bytes = 0;
-        for (int number = 0; number < files.size(); number++) {
-            ProgramFile file = files.get(number);
-            if (seen.add(file.hash()) && !store.hasContent(file)) {
-                missing.add(number);
-                bytes += file.size() - resumeOffset(file);
+        List<Integer> missingIndexes = new ArrayList<>();
+        Set<String> seenHashes = new HashSet<>();
+        long requiredBytes = 0;
+        for (int index = 0; index < files.size(); index++) {
+            ProgramFile file = files.get(index);
+            if (seenHashes.add(file.hash()) && !store.hasContent(file)) {
+                missingIndexes.add(index);
+                requiredBytes += file.size() - resumeOffset(file);
             }
         }
-        store.requireSpace(bytes);
-        int done = 0;
-        while (done < missing.size()) {
+        store.requireSpace(requiredBytes);
+        int completedCount = 0;
+        while (completedCount < missingIndexes.size()) {
             // Keep the store's cleanup from deleting this version during a long download.
-            store.touch(id);
-            int end = done + 1;
+            store.touch(versionId);
+            int end = completedCount + 1;
             // Only the first file of a request can resume, so end the request before the next partly downloaded file.
-            while (end < Math.min(missing.size(), done + MAX_FILES_PER_CALL)
-                    && !Files.exists(partial(files.get(missing.get(end))))) {
+            while (end < Math.min(missingIndexes.size(), completedCount + MAX_FILES_PER_CALL)
+                    && !Files.exists(partialPath(files.get(missingIndexes.get(end))))) {
                 end++;
             }
-            done += nextPiece(files, missing.subList(done, end));
+            completedCount += downloadPiece(files, missingIndexes.subList(completedCount, end));
         }
         return manifest;
     }
@@ -104,52 +104,52 @@ final class ProgramFetch {
     /** Throws unless this worker's part on the master still includes this version. */
     void checkStillAssigned() throws IOException, InterruptedException {
         // Request zero bytes. The master refuses if this worker should no longer run the version.
-        get("", 0, 0);
+        requestRange("", 0, 0);
     }
 
     private ProgramManifest fetchManifest() throws IOException, InterruptedException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        boolean more = true;
-        while (more && text.size() <= ProgramManifest.MAX_BYTES) {
-            int requested = pieceBytes;
-            byte[] piece = get("", text.size(), requested);
+        boolean hasMore = true;
+        while (hasMore && text.size() <= ProgramManifest.MAX_BYTES) {
+            int requestedBytes = pieceBytes;
+            byte[] piece = requestRange("", text.size(), requestedBytes);
             text.writeBytes(piece);
-            more = piece.length == requested;
+            hasMore = piece.length == requestedBytes;
         }
-        if (!ContentHash.of(text.toByteArray()).equals(id)) {
-            throw hashMismatch("its list of files");
+        if (!ContentHash.of(text.toByteArray()).equals(versionId)) {
+            throw hashMismatchError("its list of files");
         }
         return ProgramManifest.parse(text.toByteArray());
     }
 
     /** Downloads one piece, and returns how many of the files it has completed. */
-    private int nextPiece(List<ProgramFile> files, List<Integer> numbers) throws IOException, InterruptedException {
-        long from = resumeOffset(files.get(numbers.getFirst()));
-        int requested = pieceBytes;
-        byte[] piece = get(numbers.stream().map(String::valueOf).collect(Collectors.joining(",")), from, requested);
-        int used = 0;
+    private int downloadPiece(List<ProgramFile> files, List<Integer> indexes) throws IOException, InterruptedException {
+        long fileOffset = resumeOffset(files.get(indexes.getFirst()));
+        int requestedBytes = pieceBytes;
+        byte[] piece = requestRange(indexes.stream().map(String::valueOf).collect(Collectors.joining(",")), fileOffset, requestedBytes);
+        int pieceOffset = 0;
         int completed = 0;
-        for (int number : numbers) {
-            ProgramFile file = files.get(number);
-            if (used == requested) {
+        for (int index : indexes) {
+            ProgramFile file = files.get(index);
+            if (pieceOffset == requestedBytes) {
                 break;
             }
-            int length = (int) Math.min(file.size() - from, piece.length - used);
+            int length = (int) Math.min(file.size() - fileOffset, piece.length - pieceOffset);
             try (OutputStream out = Files.newOutputStream(
-                    partial(file),
+                    partialPath(file),
                     StandardOpenOption.CREATE,
-                    from == 0 ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND)) {
-                out.write(piece, used, length);
+                    fileOffset == 0 ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND)) {
+                out.write(piece, pieceOffset, length);
             }
-            used += length;
+            pieceOffset += length;
             // A full piece may end inside a file. After a short piece, an incomplete file fails the hash check below.
-            if (from + length < file.size() && piece.length == requested) {
+            if (fileOffset + length < file.size() && piece.length == requestedBytes) {
                 break;
             }
             if (!store.verifyAndCommit(file)) {
-                throw hashMismatch(file.path());
+                throw hashMismatchError(file.path());
             }
-            from = 0;
+            fileOffset = 0;
             completed++;
         }
         return completed;
@@ -157,37 +157,37 @@ final class ProgramFetch {
 
     /** Returns how many bytes of the file are already here, after deleting an unusable partial download. */
     private long resumeOffset(ProgramFile file) throws IOException {
-        if (Files.exists(partial(file))
-                && (!Files.isWritable(partial(file)) || Files.size(partial(file)) > file.size())) {
-            Files.delete(partial(file));
+        if (Files.exists(partialPath(file))
+                && (!Files.isWritable(partialPath(file)) || Files.size(partialPath(file)) > file.size())) {
+            Files.delete(partialPath(file));
         }
-        return Files.exists(partial(file)) ? Files.size(partial(file)) : 0;
+        return Files.exists(partialPath(file)) ? Files.size(partialPath(file)) : 0;
     }
 
-    private Path partial(ProgramFile file) {
+    private Path partialPath(ProgramFile file) {
         return ProgramStore.partialPath(store.contentPath(file.hash()));
     }
 
     /**
      * Requests a byte range of the concatenated files, and adapts the piece size to the link's speed.
      *
-     * @param files comma-separated indexes into the manifest; empty for the manifest itself
+     * @param fileIndexes comma-separated indexes into the manifest; empty for the manifest itself
      */
-    private byte[] get(String files, long from, int bytes) throws IOException, InterruptedException {
-        long start = System.nanoTime();
-        LinkAnswer answer = master.get("/api/programs/" + id + "?files=" + files + "&from=" + from + "&bytes=" + bytes);
+    private byte[] requestRange(String fileIndexes, long offset, int length) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        LinkAnswer answer = master.get("/api/programs/" + versionId + "?files=" + fileIndexes + "&from=" + offset + "&bytes=" + length);
         if (answer.status() != 200) {
             throw answer.status() == 503 || answer.status() == 404
-                    ? new NoAnswerException(answer.problem())
-                    : new IOException(answer.problem());
+                    ? new NoAnswerException(answer.errorMessage())
+                    : new IOException(answer.errorMessage());
         }
-        boolean quick = System.nanoTime() - start < PIECE_TIME.toNanos();
-        pieceBytes = Math.clamp(quick ? pieceBytes * 2L : pieceBytes / 2, MIN_PIECE, MAX_PIECE);
-        received += answer.body().length;
+        boolean isFast = System.nanoTime() - startNanos < TARGET_PIECE_DURATION.toNanos();
+        pieceBytes = Math.clamp(isFast ? pieceBytes * 2L : pieceBytes / 2, MIN_PIECE_BYTES, MAX_PIECE_BYTES);
+        bytesReceived += answer.body().length;
         return answer.body();
     }
 
-    private static IOException hashMismatch(String subject) {
+    private static IOException hashMismatchError(String subject) {
         return new IOException(
                 subject + " arrived with a wrong hash. If that persists, apply the file on the master again");
     }

@@ -33,9 +33,9 @@ final class ProgramUnpacker {
      * Files of this size or more become read-only hard links, unless they are executable. All other files are copied,
      * so that the program may change them.
      */
-    private static final long LINK_THRESHOLD = 1 << 20;
+    private static final long LINK_THRESHOLD_BYTES = 1 << 20;
 
-    private static final List<String> ENVIRONMENTS = List.of(".venv", "node_modules");
+    private static final List<String> ENVIRONMENT_FOLDERS = List.of(".venv", "node_modules");
 
     /** The files into which pip writes the path of the environment or of the program. */
     private static final Pattern FILES_WITH_PATHS =
@@ -50,47 +50,47 @@ final class ProgramUnpacker {
     /**
      * Unpacks a version.
      *
-     * @param earlierId the running version of the same folder; empty for none
+     * @param previousId the running version of the same folder; empty for none
      */
-    void unpack(ProgramManifest manifest, String earlierId) throws IOException {
-        Path version = store.versionPath(manifest.id());
-        Path partial = ProgramStore.partialPath(version);
-        FileSystemUtils.deleteRecursively(partial);
+    void unpack(ProgramManifest manifest, String previousId) throws IOException {
+        Path versionFolder = store.versionPath(manifest.id());
+        Path stagingFolder = ProgramStore.partialPath(versionFolder);
+        FileSystemUtils.deleteRecursively(stagingFolder);
         store.requireSpace(manifest.files().stream()
                 .filter(file -> !isHardLinked(file))
                 .mapToLong(ProgramFile::size)
                 .sum());
-        Path earlier = store.versionPath(earlierId);
-        Set<ProgramFile> unchanged = Set.copyOf(
-                earlierId.isEmpty()
+        Path previousFolder = store.versionPath(previousId);
+        Set<ProgramFile> previousFiles = Set.copyOf(
+                previousId.isEmpty()
                         ? List.of()
-                        : store.readManifest(earlierId).map(ProgramManifest::files).orElse(List.of()));
+                        : store.readManifest(previousId).map(ProgramManifest::files).orElse(List.of()));
         FileTime now = FileTime.from(Instant.now());
-        Set<Path> folders = new TreeSet<>(Set.of(Files.createDirectories(partial)));
+        Set<Path> folders = new TreeSet<>(Set.of(Files.createDirectories(stagingFolder)));
         for (ProgramFile file : manifest.files()) {
-            Path target = partial.resolve(file.path());
+            Path target = stagingFolder.resolve(file.path());
             for (Path folder = target.getParent(); folder != null && folders.add(folder); folder = folder.getParent()) {
                 Files.createDirectories(folder);
             }
-            Path before = earlier.resolve(file.path());
-            write(
+            Path previousCopy = previousFolder.resolve(file.path());
+            writeFile(
                     file,
                     target,
-                    unchanged.contains(file) && Files.exists(before) ? Files.getLastModifiedTime(before) : now);
+                    previousFiles.contains(file) && Files.exists(previousCopy) ? Files.getLastModifiedTime(previousCopy) : now);
         }
         for (Path folder : folders) {
-            for (String name : ENVIRONMENTS) {
-                Path environment = earlier.resolve(partial.relativize(folder)).resolve(name);
-                if (!unchanged.isEmpty() && Files.isDirectory(environment, LinkOption.NOFOLLOW_LINKS)) {
-                    cloneEnvironment(environment, folder.resolve(name), earlier, version);
+            for (String name : ENVIRONMENT_FOLDERS) {
+                Path environment = previousFolder.resolve(stagingFolder.relativize(folder)).resolve(name);
+                if (!previousFiles.isEmpty() && Files.isDirectory(environment, LinkOption.NOFOLLOW_LINKS)) {
+                    cloneEnvironment(environment, folder.resolve(name), previousFolder, versionFolder);
                 }
             }
             AtomicFile.fsync(folder);
         }
-        ProgramStore.commit(version);
+        ProgramStore.commit(versionFolder);
     }
 
-    private void write(ProgramFile file, Path target, FileTime modified) throws IOException {
+    private void writeFile(ProgramFile file, Path target, FileTime modified) throws IOException {
         if (isHardLinked(file)) {
             Files.createLink(target, store.contentPath(file.hash()));
             return;
@@ -103,27 +103,27 @@ final class ProgramUnpacker {
     }
 
     private static boolean isHardLinked(ProgramFile file) {
-        return file.size() >= LINK_THRESHOLD && !file.executable();
+        return file.size() >= LINK_THRESHOLD_BYTES && !file.executable();
     }
 
     /**
      * Clones an environment with hard links, which take no space. pip and npm replace files instead of modifying them,
      * so the earlier version stays intact.
      */
-    private static void cloneEnvironment(Path from, Path to, Path earlier, Path version) throws IOException {
-        try (Stream<Path> all = Files.walk(from)) {
-            for (Path source : (Iterable<Path>) all::iterator) {
+    private static void cloneEnvironment(Path from, Path to, Path previousFolder, Path versionFolder) throws IOException {
+        try (Stream<Path> paths = Files.walk(from)) {
+            for (Path source : (Iterable<Path>) paths::iterator) {
                 String path = from.relativize(source).toString();
                 Path target = to.resolve(from.relativize(source));
                 if (Files.isSymbolicLink(source)) {
                     Files.createSymbolicLink(target, Files.readSymbolicLink(source));
                 } else if (Files.isDirectory(source)) {
                     Files.createDirectory(target);
-                } else if (FILES_WITH_PATHS.matcher(path).matches() && Files.size(source) < LINK_THRESHOLD) {
+                } else if (FILES_WITH_PATHS.matcher(path).matches() && Files.size(source) < LINK_THRESHOLD_BYTES) {
                     // Replace the old version ID in the paths. IDs have a fixed length, so the replacement does not
                     // corrupt a binary file.
                     String text = Files.readString(source, StandardCharsets.ISO_8859_1)
-                            .replace(String.valueOf(earlier.getFileName()), String.valueOf(version.getFileName()));
+                            .replace(String.valueOf(previousFolder.getFileName()), String.valueOf(versionFolder.getFileName()));
                     Files.writeString(target, text, StandardCharsets.ISO_8859_1);
                     Files.setPosixFilePermissions(target, Files.getPosixFilePermissions(source));
                     AtomicFile.fsync(target);

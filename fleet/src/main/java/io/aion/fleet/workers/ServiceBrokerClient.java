@@ -40,7 +40,7 @@ public final class ServiceBrokerClient {
         this.token = token;
     }
 
-    FileStatus status() throws IOException, InterruptedException {
+    FileStatus fileStatus() throws IOException, InterruptedException {
         return JsonMapper.shared().convertValue(call(request("GET", "/api/file/status")), FileStatus.class);
     }
 
@@ -48,19 +48,19 @@ public final class ServiceBrokerClient {
      * Applies the services.yml that the master has generated for this worker (its part). Records the master as the
      * author.
      */
-    public void apply(String master, String part) throws IOException, InterruptedException {
+    public void apply(String masterName, String partText) throws IOException, InterruptedException {
         call(request("PUT", "/api/file")
                 .header("Content-Type", "application/yaml")
                 .header(CallerHeaders.CLIENT, "master")
-                .header(CallerHeaders.USER, CallerHeaders.encode(master))
-                .body(part.getBytes(StandardCharsets.UTF_8)));
+                .header(CallerHeaders.USER, CallerHeaders.encode(masterName))
+                .body(partText.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the program folders, with their version IDs, that this device has yet to fetch. */
     Map<String, String> missingPrograms(Map<String, String> programs) throws IOException, InterruptedException {
-        JsonNode answer = call(request("POST", "/api/programs/lacking").json(programs));
+        JsonNode response = call(request("POST", "/api/programs/lacking").json(programs));
         Map<String, String> missing = new LinkedHashMap<>();
-        answer.forEachEntry((folder, id) -> missing.put(folder, id.asString()));
+        response.forEachEntry((folder, id) -> missing.put(folder, id.asString()));
         return missing;
     }
 
@@ -73,10 +73,10 @@ public final class ServiceBrokerClient {
      * Reports the joined and connected devices (the roster), and returns a new services.yml for each worker that needs
      * one.
      */
-    Map<String, Assignment> update(Roster roster) throws IOException, InterruptedException {
-        JsonNode answer = call(request("PUT", "/api/workers").json(roster));
+    Map<String, Assignment> reportRoster(Roster roster) throws IOException, InterruptedException {
+        JsonNode response = call(request("PUT", "/api/workers").json(roster));
         Map<String, Assignment> parts = new LinkedHashMap<>();
-        answer.forEachEntry((name, part) -> parts.put(name, JsonMapper.shared().convertValue(part, Assignment.class)));
+        response.forEachEntry((name, part) -> parts.put(name, JsonMapper.shared().convertValue(part, Assignment.class)));
         return parts;
     }
 
@@ -90,9 +90,9 @@ public final class ServiceBrokerClient {
     private JsonNode call(ServiceRequest request) throws IOException, InterruptedException {
         int status;
         JsonNode body;
-        try (ServiceResponse answer = request.send()) {
-            status = answer.status();
-            body = JsonMapper.shared().readTree(answer.body());
+        try (ServiceResponse response = request.send()) {
+            status = response.status();
+            body = JsonMapper.shared().readTree(response.body());
         } catch (IOException | RuntimeException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();

@@ -34,34 +34,34 @@ public final class WorkerLinks implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** The only path prefixes that a worker may read on its master. */
-    static final List<String> OPEN_TO_WORKERS = List.of("/api/programs/");
+    static final List<String> WORKER_READABLE_PATHS = List.of("/api/programs/");
 
     private final JoinedDevices devices;
     private final ServiceBrokerClient broker;
     private final DeviceApi api;
     private final LinkSettings settings;
-    private final Map<String, Link> links = new HashMap<>();
-    private final Map<String, Duplicate> duplicates = new HashMap<>();
-    private final Semaphore wake = new Semaphore(0);
+    private final Map<String, WorkerLink> linksByWorker = new HashMap<>();
+    private final Map<String, DuplicateConnection> duplicates = new HashMap<>();
+    private final Semaphore wakeSignal = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("worker-links").unstarted(this::run);
 
     /**
      * A second connection under a worker's name, which was refused.
      *
-     * @param at the time, from {@link System#nanoTime()}
+     * @param refusedAtNanos the time, from {@link System#nanoTime()}
      */
-    private record Duplicate(String host, long at) {}
+    private record DuplicateConnection(String host, long refusedAtNanos) {}
 
     /** One worker's connection. It has its own writer thread, so that a slow worker blocks no other. */
-    private final class Link {
+    private final class WorkerLink {
         private final JsonSocket socket;
         private final LinkCalls calls;
         private final BlockingQueue<LinkMessage> outbox = new LinkedBlockingQueue<>();
         private volatile WorkerReport report;
-        private @Nullable String offered;
-        private long offeredAt;
+        private @Nullable String offeredVersion;
+        private long offeredAtNanos;
 
-        private Link(JsonSocket socket, LinkCalls calls, WorkerReport report) {
+        private WorkerLink(JsonSocket socket, LinkCalls calls, WorkerReport report) {
             this.socket = socket;
             this.calls = calls;
             this.report = report;
@@ -74,21 +74,21 @@ public final class WorkerLinks implements AutoCloseable {
          */
         private void offer(@Nullable Assignment part) {
             String version = part == null ? "" : part.version();
-            boolean retryDue = part != null
-                    && System.nanoTime() - offeredAt > settings.longestPause().toNanos();
-            if (retryDue || !version.equals(offered)) {
-                offered = version;
-                offeredAt = System.nanoTime();
+            boolean isRetryDue = part != null
+                    && System.nanoTime() - offeredAtNanos > settings.maxBackoff().toNanos();
+            if (isRetryDue || !version.equals(offeredVersion)) {
+                offeredVersion = version;
+                offeredAtNanos = System.nanoTime();
                 // Only the newest part matters.
                 outbox.clear();
-                outbox.add(LinkMessage.offering(part));
+                outbox.add(LinkMessage.ofPart(part));
             }
         }
 
-        private void write() {
+        private void runWriter() {
             try {
                 while (true) {
-                    LinkMessage next = outbox.poll(settings.heartbeat().toMillis(), TimeUnit.MILLISECONDS);
+                    LinkMessage next = outbox.poll(settings.heartbeatInterval().toMillis(), TimeUnit.MILLISECONDS);
                     socket.send(next == null ? LinkMessage.HEARTBEAT : next);
                 }
             } catch (IOException e) {
@@ -114,16 +114,16 @@ public final class WorkerLinks implements AutoCloseable {
 
     /** Returns whether the device is connected as a worker. */
     public synchronized boolean isConnected(String device) {
-        return links.containsKey(device);
+        return linksByWorker.containsKey(device);
     }
 
     /** Calls a worker. Without a connection, the answer has the status 503. */
-    LinkAnswer call(String worker, LinkCall call, Duration within) throws InterruptedException {
-        Link link;
+    LinkAnswer call(String worker, LinkCall call, Duration timeout) throws InterruptedException {
+        WorkerLink link;
         synchronized (this) {
-            link = links.get(worker);
+            link = linksByWorker.get(worker);
         }
-        return link == null ? LinkCalls.notConnected(worker) : link.calls.call(call, within);
+        return link == null ? LinkCalls.notConnected(worker) : link.calls.call(call, timeout);
     }
 
     /**
@@ -131,54 +131,54 @@ public final class WorkerLinks implements AutoCloseable {
      *
      * @param trustError the message with which to refuse an untrusted device; empty if it is trusted
      */
-    public void serve(Socket accepted, String name, String trustError) {
-        try (JsonSocket socket = new JsonSocket(accepted, settings.silence());
-                LinkCalls calls = new LinkCalls(socket, name, call -> answer(name, call))) {
+    public void serve(Socket acceptedSocket, String workerName, String trustError) {
+        try (JsonSocket socket = new JsonSocket(acceptedSocket, settings.idleTimeout());
+                LinkCalls calls = new LinkCalls(socket, workerName, call -> handleRequest(workerName, call))) {
             // Read the first report even from a device that will be refused. Closing a socket with unread bytes resets
             // the connection, and the refusal could be lost.
-            Link link = new Link(socket, calls, validReport(socket.receive(LinkMessage.class, LinkMessage.MAX_BYTES)));
-            String refusal = trustError.isEmpty() ? register(name, link) : trustError;
+            WorkerLink link = new WorkerLink(socket, calls, requireValidReport(socket.receive(LinkMessage.class, LinkMessage.MAX_BYTES)));
+            String refusal = trustError.isEmpty() ? register(workerName, link) : trustError;
             if (!refusal.isEmpty()) {
-                socket.send(LinkMessage.refusing(refusal));
+                socket.send(LinkMessage.ofRefusal(refusal));
                 return;
             }
-            Thread writer = Thread.ofVirtual().name("worker-writer").start(link::write);
+            Thread writer = Thread.ofVirtual().name("worker-writer").start(link::runWriter);
             try {
                 while (true) {
-                    wake.release();
-                    awaitChange(link);
+                    wakeSignal.release();
+                    awaitReportChange(link);
                 }
             } finally {
                 writer.interrupt();
-                remove(name, link);
+                remove(workerName, link);
             }
         } catch (IOException e) {
-            LOG.debug("the connection of worker {} has ended: {}", name, ConnectionFaults.describe(e));
+            LOG.debug("the connection of worker {} has ended: {}", workerName, ConnectionFaults.describe(e));
         }
     }
 
     /** Reads reports until a field other than the health changes. Health updates can wait for the next poll. */
-    private static void awaitChange(Link link) throws IOException {
-        WorkerReport last = link.report.withoutHealth();
+    private static void awaitReportChange(WorkerLink link) throws IOException {
+        WorkerReport previous = link.report.withoutHealth();
         do {
-            link.report = validReport(link.calls.receive());
-        } while (link.report.withoutHealth().equals(last));
+            link.report = requireValidReport(link.calls.receive());
+        } while (link.report.withoutHealth().equals(previous));
     }
 
-    private LinkAnswer answer(String worker, LinkCall call) {
-        if (!call.method().equals("GET") || OPEN_TO_WORKERS.stream().noneMatch(call.path()::startsWith)) {
+    private LinkAnswer handleRequest(String worker, LinkCall call) {
+        if (!call.method().equals("GET") || WORKER_READABLE_PATHS.stream().noneMatch(call.path()::startsWith)) {
             return LinkAnswer.failed(403, "the master does not answer this call of a worker");
         }
-        Map<String, String> caller = Map.of(CallerHeaders.USER, CallerHeaders.encode(worker));
+        Map<String, String> callerHeaders = Map.of(CallerHeaders.USER, CallerHeaders.encode(worker));
         // Forward the request with only viewer rights (false).
-        return api.call(new LinkCall("GET", call.path(), caller, new byte[0], false, call.limit()), DeviceApi.TIMEOUT);
+        return api.call(new LinkCall("GET", call.path(), callerHeaders, new byte[0], false, call.limit()), DeviceApi.TIMEOUT);
     }
 
     /**
      * Returns the message's report after validating it. The master's name and address are copied from the report into
      * the worker's part. An invalid name or address there would make the master's whole services.yml invalid.
      */
-    private static WorkerReport validReport(LinkMessage message) throws IOException {
+    private static WorkerReport requireValidReport(LinkMessage message) throws IOException {
         WorkerReport report = message.report();
         if (report == null || !report.master().isValid()) {
             throw new IOException("its report has no valid name and address of this device");
@@ -187,13 +187,13 @@ public final class WorkerLinks implements AutoCloseable {
     }
 
     /** Registers a connection. Returns the reason for a refusal, or an empty string. */
-    private synchronized String register(String name, Link link) {
-        if (!devices.keys().containsKey(name)) {
-            return "the devices have not joined; " + ConnectionFaults.HOW_TO_JOIN;
+    private synchronized String register(String name, WorkerLink link) {
+        if (!devices.publicKeys().containsKey(name)) {
+            return "the devices have not joined; " + ConnectionFaults.JOIN_ADVICE;
         }
-        Link existing = links.get(name);
+        WorkerLink existing = linksByWorker.get(name);
         if (existing != null && existing.report.processId() != link.report.processId()) {
-            duplicates.put(name, new Duplicate(link.socket.remoteHost(), System.nanoTime()));
+            duplicates.put(name, new DuplicateConnection(link.socket.remoteHost(), System.nanoTime()));
             return "another device called '" + name + "' is connected, from " + existing.socket.remoteHost()
                     + ". If this one is a copy of its disk, delete AION_HOME/devices, set another deviceName, and join."
                     + " If there is only one, it is let in when the master notices that its old connection is lost";
@@ -203,40 +203,40 @@ public final class WorkerLinks implements AutoCloseable {
         } else {
             duplicates.remove(name);
         }
-        links.put(name, link);
+        linksByWorker.put(name, link);
         return "";
     }
 
-    private synchronized void remove(String name, Link link) {
-        links.remove(name, link);
-        wake.release();
+    private synchronized void remove(String name, WorkerLink link) {
+        linksByWorker.remove(name, link);
+        wakeSignal.release();
     }
 
     private void run() {
-        Roster reported = null;
-        long reportedAt = 0;
-        String fault = "";
+        Roster lastRoster = null;
+        long lastRosterNanos = 0;
+        String lastError = "";
         try {
             while (true) {
-                wake.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                wake.drainPermits();
-                Roster roster = roster();
+                wakeSignal.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                wakeSignal.drainPermits();
+                Roster roster = buildRoster();
                 // A restarted service broker must learn the joined devices, even while no worker is connected.
-                boolean due = !roster.joined().isEmpty()
-                        && System.nanoTime() - reportedAt > settings.silence().toNanos();
+                boolean isResendDue = !roster.joined().isEmpty()
+                        && System.nanoTime() - lastRosterNanos > settings.idleTimeout().toNanos();
                 // Report nothing while the list of trusted devices is damaged, because all workers would seem removed.
                 // Also skip an unchanged roster without connected workers.
-                if (!devices.fault().isEmpty() || (roster.connected().isEmpty() && roster.equals(reported) && !due)) {
+                if (!devices.loadError().isEmpty() || (roster.connected().isEmpty() && roster.equals(lastRoster) && !isResendDue)) {
                     continue;
                 }
                 try {
-                    deliver(roster, broker.update(roster));
-                    reported = roster;
-                    reportedAt = System.nanoTime();
-                    fault = "";
+                    deliverParts(roster, broker.reportRoster(roster));
+                    lastRoster = roster;
+                    lastRosterNanos = System.nanoTime();
+                    lastError = "";
                 } catch (IOException | RuntimeException e) {
-                    if (!roster.connected().isEmpty() && !fault.equals(e.toString())) {
-                        fault = e.toString();
+                    if (!roster.connected().isEmpty() && !lastError.equals(e.toString())) {
+                        lastError = e.toString();
                         LOG.warn("workers get no parts for now: {}", e.getMessage());
                     }
                 }
@@ -246,23 +246,23 @@ public final class WorkerLinks implements AutoCloseable {
         }
     }
 
-    private synchronized Roster roster() {
+    private synchronized Roster buildRoster() {
         long now = System.nanoTime();
         duplicates
                 .values()
-                .removeIf(duplicate -> now - duplicate.at() > settings.silence().toNanos());
+                .removeIf(duplicate -> now - duplicate.refusedAtNanos() > settings.idleTimeout().toNanos());
         Map<String, WorkerReport> reports = new HashMap<>();
-        links.forEach((name, link) -> reports.put(name, link.report));
-        Map<String, String> hosts = new HashMap<>();
-        duplicates.forEach((name, duplicate) -> hosts.put(name, duplicate.host()));
-        return new Roster(devices.keys(), reports, hosts);
+        linksByWorker.forEach((name, link) -> reports.put(name, link.report));
+        Map<String, String> duplicateHosts = new HashMap<>();
+        duplicates.forEach((name, duplicate) -> duplicateHosts.put(name, duplicate.host()));
+        return new Roster(devices.publicKeys(), reports, duplicateHosts);
     }
 
-    private synchronized void deliver(Roster sent, Map<String, Assignment> parts) {
-        links.forEach((name, link) -> {
+    private synchronized void deliverParts(Roster sentRoster, Map<String, Assignment> parts) {
+        linksByWorker.forEach((name, link) -> {
             // Ignore a response that was based on an outdated report.
-            if (sent.connected().get(name) instanceof WorkerReport reported
-                    && reported.withoutHealth().equals(link.report.withoutHealth())) {
+            if (sentRoster.connected().get(name) instanceof WorkerReport sentReport
+                    && sentReport.withoutHealth().equals(link.report.withoutHealth())) {
                 link.offer(parts.get(name));
             }
         });
@@ -271,6 +271,6 @@ public final class WorkerLinks implements AutoCloseable {
     @Override
     public synchronized void close() {
         thread.interrupt();
-        links.values().forEach(link -> link.socket.close());
+        linksByWorker.values().forEach(link -> link.socket.close());
     }
 }

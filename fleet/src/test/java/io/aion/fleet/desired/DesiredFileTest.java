@@ -45,7 +45,7 @@ class DesiredFileTest {
     private DesiredFile open(List<Fault> warnings) throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
         DesiredFile file = DesiredFile.open(
-                settings.file(),
+                settings.createFolderSource(),
                 settings,
                 new FleetStore(settings.folder()),
                 services -> warnings,
@@ -103,7 +103,7 @@ class DesiredFileTest {
             assertThatThrownBy(() -> file.apply(text)).hasMessageContaining("Free space on that disk");
         }
         Files.delete(inTheWay);
-        assertThat(file.apply(text).rejected()).isFalse();
+        assertThat(file.apply(text).wasRejected()).isFalse();
         assertThat(file.revisions()).hasSize(1);
     }
 
@@ -136,7 +136,7 @@ class DesiredFileTest {
             assertThat(fault.severity()).isEqualTo(Fault.Severity.ERROR);
         }));
         assertThat(file.current().microservices()).containsOnlyKeys("a");
-        assertThat(new String(file.text(), StandardCharsets.UTF_8)).isEqualTo(A);
+        assertThat(new String(file.validText(), StandardCharsets.UTF_8)).isEqualTo(A);
         write(B);
         await().until(() -> file.current().microservices().containsKey("b"));
         assertThat(file.faults()).isEmpty();
@@ -157,7 +157,7 @@ class DesiredFileTest {
         assertThat(file.current().microservices()).containsOnlyKeys("a");
         write(A);
         await().until(() -> file.faults().isEmpty());
-        assertThat(file.apply(new byte[0]).rejected()).isTrue();
+        assertThat(file.apply(new byte[0]).wasRejected()).isTrue();
         assertThat(file.current().microservices()).containsOnlyKeys("a");
     }
 
@@ -185,8 +185,8 @@ class DesiredFileTest {
             assertThat(file.apply(bytes(A + "# " + i + "\n")).changed()).isTrue();
         }
         assertThat(file.revisions()).hasSize(20);
-        assertThat(file.revision(file.revisions().get(1).id()).orElseThrow()).isEqualTo(bytes(A + "# 23\n"));
-        assertThat(file.revision("../services.yml")).isEmpty();
+        assertThat(file.revisionText(file.revisions().get(1).id()).orElseThrow()).isEqualTo(bytes(A + "# 23\n"));
+        assertThat(file.revisionText("../services.yml")).isEmpty();
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A + "# 24\n");
         assertThat(heard).hasSize(1); // comments change nothing
         try (var files = Files.list(folder)) {
@@ -199,13 +199,13 @@ class DesiredFileTest {
     void aDryRunSaysWhatWouldChangeAndChangesNothing() throws Exception {
         DesiredFile file = open(List.of(new Fault(Fault.Severity.WARNING, "services.yml", 1, 1, "too much", "")));
         file.apply(bytes(A));
-        Applied applied = file.compare(bytes(B));
+        Applied applied = file.preview(bytes(B));
         assertThat(applied.changed()).isTrue();
         assertThat(applied.changes())
                 .anySatisfy(change -> assertThat(change.name()).isEqualTo("b"));
         assertThat(applied.faults()).extracting(Fault::message).containsExactly("too much");
         assertThat(file.current().microservices()).containsOnlyKeys("a");
-        assertThat(file.compare(bytes(A))).isEqualTo(new Applied(false, applied.faults()));
+        assertThat(file.preview(bytes(A))).isEqualTo(new Applied(false, applied.faults()));
     }
 
     @Test
@@ -213,7 +213,7 @@ class DesiredFileTest {
         DesiredFile file = open(List.of());
         file.apply(bytes(A));
         Applied applied = file.apply(bytes(WRONG));
-        assertThat(applied.rejected()).isTrue();
+        assertThat(applied.wasRejected()).isTrue();
         assertThat(applied.changed()).isFalse();
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A);
         assertThat(file.apply(new byte[20_000]).faults())
@@ -248,14 +248,14 @@ class DesiredFileTest {
     void aDifferenceHasBothPipelines() throws Exception {
         DesiredFile file = open(List.of());
         file.apply(bytes(A));
-        Applied applied = file.compare(bytes(
+        Applied applied = file.preview(bytes(
                 B + "    nextService: {default: [{name: a}, {name: c, device: far}]}\n" + "devices: {far: {}}\n"));
         assertThat(applied.pipelineBefore()).containsExactly(new PipelineEntry("a", Map.of()));
         assertThat(applied.pipelineAfter())
                 .containsExactly(
                         new PipelineEntry("a", Map.of()),
                         new PipelineEntry("b", Map.of("default", List.of("a", "c@far"))));
-        assertThat(file.compare(bytes(A + "# more\n")).pipelineAfter()).isEmpty();
+        assertThat(file.preview(bytes(A + "# more\n")).pipelineAfter()).isEmpty();
     }
 
     /** Whoever saves a text without its secrets would lose them. */
@@ -263,9 +263,9 @@ class DesiredFileTest {
     void aMaskedTextIsWrong() throws Exception {
         DesiredFile file = open(List.of());
         String secret = A + "    env: {DB_PASSWORD: hunter2, URL: 'amqp://me:hunter3@far/'}\n";
-        assertThat(file.apply(bytes(secret)).rejected()).isFalse();
+        assertThat(file.apply(bytes(secret)).wasRejected()).isFalse();
         Applied applied = file.apply(bytes(MaskedYaml.mask(bytes(secret))));
-        assertThat(applied.rejected()).as("%s", applied.faults()).isTrue();
+        assertThat(applied.wasRejected()).as("%s", applied.faults()).isTrue();
         assertThat(folder.resolve("services.yml")).hasContent(secret);
     }
 
@@ -287,8 +287,8 @@ class DesiredFileTest {
         Files.write(folder.resolve("services.yml"), ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
         DesiredFile file = open(List.of());
         assertThat(file.current().microservices()).containsOnlyKeys("a");
-        assertThat(file.text()).isEqualTo(bytes(text));
-        assertThat(MaskedYaml.mask(file.text())).isEqualTo(text.replace("hunter2", "***"));
+        assertThat(file.validText()).isEqualTo(bytes(text));
+        assertThat(MaskedYaml.mask(file.validText())).isEqualTo(text.replace("hunter2", "***"));
         assertThat(file.apply((text + "# more\n").getBytes(StandardCharsets.UTF_16BE))
                         .changed())
                 .isTrue();

@@ -22,7 +22,7 @@ class DesiredFromElsewhereTest {
     @TempDir
     private Path folder;
 
-    private ServicesSource.SourceContent there = new ServicesSource.SourceContent.NotYet();
+    private ServicesSource.SourceContent there = new ServicesSource.SourceContent.NotLoaded();
     private boolean readable = true;
     private boolean acts = true;
     private Runnable changed = () -> {};
@@ -40,7 +40,7 @@ class DesiredFromElsewhereTest {
         }
 
         @Override
-        public SourceContent look(long limit) throws IOException {
+        public SourceContent readContent(long limit) throws IOException {
             if (!readable) {
                 throw new IOException("it may not be asked for");
             }
@@ -84,7 +84,7 @@ class DesiredFromElsewhereTest {
     @Test
     void isFollowedAndKeptAndNotWritten() throws Exception {
         DesiredFile file = open();
-        assertThat(file.known()).isFalse();
+        assertThat(file.isLoaded()).isFalse();
         tell(text(A));
         assertThat(file.current().microservices()).containsKey("a");
         assertThat(file.revisions()).hasSize(1);
@@ -94,7 +94,7 @@ class DesiredFromElsewhereTest {
                 .hasMessage("change it there");
         assertThat(file.current().microservices()).containsOnlyKeys("a");
         // What it would change is told all the same.
-        assertThat(file.compare(other).changes()).isNotEmpty();
+        assertThat(file.preview(other).changes()).isNotEmpty();
     }
 
     @Test
@@ -123,7 +123,7 @@ class DesiredFromElsewhereTest {
     void aStartBeforeItIsToldGoesOnWithTheNewestRevision() throws Exception {
         open();
         tell(text(A));
-        there = new ServicesSource.SourceContent.NotYet();
+        there = new ServicesSource.SourceContent.NotLoaded();
         DesiredFile next = open();
         assertThat(next.current().microservices()).containsKey("a");
         tell(text(A.replace("a:", "b:")));

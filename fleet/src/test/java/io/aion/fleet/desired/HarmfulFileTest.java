@@ -30,12 +30,12 @@ class HarmfulFileTest {
     void theAnswerSaysWhetherEverythingEnds() throws Exception {
         try (DesiredFile file = open()) {
             assertThat(file.apply(bytes(TWO)).endsEverything()).isFalse();
-            assertThat(file.compare(bytes(NOTHING)).endsEverything()).isTrue();
-            assertThat(file.compare(bytes("microservices: {c: {}}")).endsEverything())
+            assertThat(file.preview(bytes(NOTHING)).endsEverything()).isTrue();
+            assertThat(file.preview(bytes("microservices: {c: {}}")).endsEverything())
                     .isTrue();
-            assertThat(file.compare(bytes("microservices: {b: {}}")).endsEverything())
+            assertThat(file.preview(bytes("microservices: {b: {}}")).endsEverything())
                     .isFalse();
-            assertThat(file.compare(bytes("microservices: {c: {renamedFrom: a}}"))
+            assertThat(file.preview(bytes("microservices: {c: {renamedFrom: a}}"))
                             .endsEverything())
                     .isFalse();
             assertThat(file.apply(bytes("microservices: {c: {}}")).endsEverything())
@@ -63,7 +63,7 @@ class HarmfulFileTest {
     void aForeignFileEndsNothing() throws Exception {
         try (DesiredFile file = open()) {
             file.apply(bytes(TWO));
-            assertThat(file.apply(bytes("{\"celsius\": 212}")).rejected()).isTrue();
+            assertThat(file.apply(bytes("{\"celsius\": 212}")).wasRejected()).isTrue();
             write("# microservices:\n#   a:\n");
             await().atMost(PATIENCE).until(() -> file.faults().toString().contains("only comments"));
             assertThat(file.current().microservices()).containsOnlyKeys("a", "b");
@@ -93,7 +93,7 @@ class HarmfulFileTest {
                 Files.createDirectories(folder.resolve("Runtime/installed")).resolve("run"));
         Files.createFile(Files.createDirectories(folder.resolve("config")).resolve("app.jar"));
         ServicesDir dir = new ServicesDir(folder.resolve("config"), folder, true);
-        assertThat(dir.usedBy(bytes("""
+        assertThat(dir.pathsUsedBy(bytes("""
                         microservices:
                           reader: {command: [./reader/run], env: {IN: $(AION_SERVICES_DIR)/in}}
                           store: {command: [java, -cp, '$(AION_SERVICES_DIR)/app.jar:/lib/more.jar', a/b]}
@@ -111,7 +111,7 @@ class HarmfulFileTest {
     private DesiredFile open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
         return DesiredFile.open(
-                settings.file(),
+                settings.createFolderSource(),
                 settings,
                 new FleetStore(settings.folder()),
                 services -> List.of(),

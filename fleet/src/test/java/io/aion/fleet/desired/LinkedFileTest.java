@@ -41,7 +41,7 @@ class LinkedFileTest {
     private DesiredFile open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
         DesiredFile file = DesiredFile.open(
-                settings.file(),
+                settings.createFolderSource(),
                 settings,
                 new FleetStore(settings.folder()),
                 services -> List.of(),

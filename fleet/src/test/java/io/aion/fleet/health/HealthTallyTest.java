@@ -156,6 +156,6 @@ class HealthTallyTest {
                 dead == 0 ? Map.of() : Map.of("press", new HealthFacts.Parked(dead, "too small")),
                 silent);
         troubles = Troubles.evaluate(facts, List.of(), troubles, Instant.ofEpochMilli(now));
-        return tally.health(facts, troubles, now);
+        return tally.buildReport(facts, troubles, now);
     }
 }

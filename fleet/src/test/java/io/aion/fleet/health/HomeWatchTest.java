@@ -76,7 +76,7 @@ class HomeWatchTest {
         HomeWatch watch = encryptedOn("nvme0n1");
 
         assertThat(after(watch, 30, 64)).isEmpty();
-        assertThat(watch.writes()).contains(new DiskWrites("nvme0n1", false, 92_160_000_000L));
+        assertThat(watch.diskWrites()).contains(new DiskWrites("nvme0n1", false, 92_160_000_000L));
     }
 
     @Test
@@ -104,7 +104,7 @@ class HomeWatchTest {
         for (int minute = 0; minute < minutes; minute++) {
             sectors += megabytesEach * 1_000_000 / 512;
             Files.writeString(
-                    folder.resolve(watch.writes().orElseThrow().disk() + "/stat"),
+                    folder.resolve(watch.diskWrites().orElseThrow().disk() + "/stat"),
                     "   91   2  733  4   55   6 " + sectors + "  8  0  9 10\n");
             now += 60_000;
             watch.sample(now);

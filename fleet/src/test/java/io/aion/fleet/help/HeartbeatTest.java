@@ -22,11 +22,11 @@ class HeartbeatTest {
         Heartbeat heartbeat = new Heartbeat(new SecretFiles(secrets));
         heartbeat.useProxy((called, _) -> called.getPath().equals("/far") ? 200 : 502);
         try {
-            heartbeat.beat(url + "/far", 0);
+            heartbeat.sendIfDue(url + "/far", 0);
             assertThat(heartbeat.failure()).isEmpty();
-            heartbeat.beat(url + "/near", 0);
+            heartbeat.sendIfDue(url + "/near", 0);
             assertThat(heartbeat.failure()).isEmpty();
-            heartbeat.beat(url + "/key", 0);
+            heartbeat.sendIfDue(url + "/key", 0);
             assertThat(heartbeat.failure()).contains("404", "502").doesNotContain("key");
         } finally {
             monitor.stop(0);

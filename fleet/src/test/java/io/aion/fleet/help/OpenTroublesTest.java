@@ -45,7 +45,7 @@ class OpenTroublesTest {
     void aCrashLoopWithItsDeadKanbanIsOneTroubleAlsoOverARestart() {
         assertThat(during(120, DOWN, PipelineTrouble.DEAD.createAlert("press", ""))).containsExactly("raised down");
         assertThat(during(120, PipelineTrouble.CRASHING.createAlert("press", ""))).isEmpty();
-        open = new OpenTroubles(open.raised());
+        open = new OpenTroubles(open.raisedNotifications());
         now = 0;
 
         assertThat(during(100)).isEmpty();
@@ -80,7 +80,7 @@ class OpenTroublesTest {
         assertThat(during(600, restarted("rabbitmq", "08:00"))).containsExactly("raised restarted");
         assertThat(during(600, restarted("rabbitmq", "08:10"))).containsExactly("raised restarted");
         assertThat(during(600)).isEmpty();
-        assertThat(open.raised()).isEmpty();
+        assertThat(open.raisedNotifications()).isEmpty();
     }
 
     @Test

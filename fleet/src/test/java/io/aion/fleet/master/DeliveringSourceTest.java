@@ -87,7 +87,7 @@ class DeliveringSourceTest {
     void aChangedFileAloneChangesTheWorkersPart() throws IOException {
         Worker shop =
                 new Worker("shop", "a2V5", new Worker.MasterAddress("office", "127.0.0.1", 11_012), Set.of(), false);
-        fleet.workerList().write(List.of(shop), Set.of("shop"));
+        fleet.workerList().replaceJoined(List.of(shop), Set.of("shop"));
         text = FILE.replace("limits: {", "limits: {targetNode: shop, ");
         changed.run();
         String before = pinOfLimits();
@@ -103,7 +103,7 @@ class DeliveringSourceTest {
 
         Worker shop =
                 new Worker("shop", "a2V5", new Worker.MasterAddress("office", "127.0.0.1", 11_012), Set.of(), false);
-        fleet.workerList().write(List.of(shop), Set.of("shop"));
+        fleet.workerList().replaceJoined(List.of(shop), Set.of("shop"));
         text = text.replace("beyond: {", "beyond: {targetNode: shop, ");
         changed.run();
         String before = pinOfLimits();
@@ -112,7 +112,7 @@ class DeliveringSourceTest {
     }
 
     private String pinOfLimits() {
-        return Objects.requireNonNull(Objects.requireNonNull(file.parts().get("shop"))
+        return Objects.requireNonNull(Objects.requireNonNull(file.workerParts().get("shop"))
                 .file()
                 .programs()
                 .get("file limits.csv"));
@@ -148,7 +148,7 @@ class DeliveringSourceTest {
         }
 
         @Override
-        public SourceContent look(long limit) {
+        public SourceContent readContent(long limit) {
             return new SourceContent.Text(text.getBytes(UTF_8));
         }
 

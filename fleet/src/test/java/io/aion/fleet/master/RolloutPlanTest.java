@@ -24,7 +24,7 @@ class RolloutPlanTest {
                 RolloutPlan.promote(Rollout.begin(1, false, Instant.EPOCH), idle, StepVerdict.NONE, Instant.EPOCH);
 
         assertThat(List.of(6, 8))
-                .map(days -> RolloutPlan.next(
+                .map(days -> RolloutPlan.advance(
                         promoted, idle, StepVerdict.NONE, 0, 0, Instant.EPOCH.plus(Duration.ofDays(days))))
                 .map(Rollout::underEvaluation)
                 .containsExactly(true, false);

@@ -24,12 +24,12 @@ class RolloutStateTest {
                 .ended(Rollout.State.STOPPED, StepVerdict.NONE, "harm", Instant.EPOCH);
 
         RolloutState state = RolloutState.of(new Release("1", "1", "microservices: {}\n"))
-                .rollingOut(new Release("2", "2", new String(pinned, StandardCharsets.UTF_8)), stopped, Map.of());
+                .withNewRollout(new Release("2", "2", new String(pinned, StandardCharsets.UTF_8)), stopped, Map.of());
 
-        assertThat(state.hasRolledBack(written)).isTrue();
-        assertThat(state.hasRolledBack(ProgramPins.replace(written, Map.of("./a", one))))
+        assertThat(state.matchesRolledBackTarget(written)).isTrue();
+        assertThat(state.matchesRolledBackTarget(ProgramPins.replace(written, Map.of("./a", one))))
                 .isTrue();
-        assertThat(state.hasRolledBack(ProgramPins.replace(written, Map.of("./a", "2".repeat(64)))))
+        assertThat(state.matchesRolledBackTarget(ProgramPins.replace(written, Map.of("./a", "2".repeat(64)))))
                 .as("with a corrected program")
                 .isFalse();
     }

@@ -97,7 +97,7 @@ class UpgradeRolloutTest {
         Path archives = Files.createDirectories(folder.resolve("next"));
         new GZIPOutputStream(Files.newOutputStream(archives.resolve("aion-2.tar.gz"))).close();
         SimulatedFleet fleet = new SimulatedFleet(folder, 3, new Random(1));
-        new OutsideChanges(audit(), new AionHome(folder)).watch(fleet.file());
+        new NonApiChangeAuditor(audit(), new AionHome(folder)).watch(fleet.file());
         fleet.upgradeHangs = true;
         fleet.apply("aionArchives: next\n" + SimulatedFleet.text(mode));
         fleet.run(10);

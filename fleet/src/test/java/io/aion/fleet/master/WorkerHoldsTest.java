@@ -39,7 +39,7 @@ class WorkerHoldsTest {
     @Test
     void aHeldWorkerKeepsItsRevisionOverARestartUntilItIsReleased() throws Exception {
         String before = fleet.file().revisions().getFirst().id();
-        fleet.workers().hold("press-01", true);
+        fleet.workers().setHeld("press-01", true);
         fleet.close();
         fleet.open();
         fleet.apply(text("better"));
@@ -53,20 +53,20 @@ class WorkerHoldsTest {
                         List.of("held", before, "1.2"),
                         List.of("current", after, "1.2"),
                         List.of("current", after, "1.2"));
-        fleet.workers().hold("press-01", false);
+        fleet.workers().setHeld("press-01", false);
         fleet.run(2);
         assertThat(fleet.running("better")).hasSize(3);
-        assertThatThrownBy(() -> fleet.workers().hold("pres-01", true)).hasMessageContaining("is not a worker");
+        assertThatThrownBy(() -> fleet.workers().setHeld("pres-01", true)).hasMessageContaining("is not a worker");
     }
 
     @Test
     void aChangeForHeldWorkersAloneWaitsAndIsJudgedLater() throws Exception {
-        fleet.running("good").forEach(name -> fleet.workers().hold(name, true));
+        fleet.running("good").forEach(name -> fleet.workers().setHeld(name, true));
         fleet.apply(text("givesUp"));
         fleet.run(400);
         assertThat(fleet.rollout().summary()).contains("connected and not held");
 
-        fleet.running("good").forEach(name -> fleet.workers().hold(name, false));
+        fleet.running("good").forEach(name -> fleet.workers().setHeld(name, false));
         fleet.runToEnd();
 
         assertThat(fleet.everRan("givesUp")).hasSize(1);
@@ -74,7 +74,7 @@ class WorkerHoldsTest {
 
     @Test
     void theChosenWorkerIsTheFirst() throws Exception {
-        fleet.workers().chooseFirst("press-03");
+        fleet.workers().setFirstWorker("press-03");
         fleet.apply(text("better"));
         fleet.run(4);
 
@@ -89,7 +89,7 @@ class WorkerHoldsTest {
 
         assertThat(fleet.running("better")).hasSize(3);
         assertThat(fleet.workers().status()).allMatch(worker -> worker.why().contains("this master never made"));
-        fleet.workers().hold("press-02", false);
+        fleet.workers().setHeld("press-02", false);
         fleet.run(2);
         assertThat(fleet.running("good")).containsExactly("press-02");
     }

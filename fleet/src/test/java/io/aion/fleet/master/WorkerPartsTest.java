@@ -54,7 +54,7 @@ class WorkerPartsTest {
     void open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 1 << 20, 5, Duration.ofHours(1));
         FleetStore store = new FleetStore(folder);
-        file = DesiredFile.open(settings.file(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
+        file = DesiredFile.open(settings.createFolderSource(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
         workers = new Workers(
                 file,
                 store,
@@ -78,11 +78,11 @@ class WorkerPartsTest {
         assertThat(connect("press-2")).containsOnlyKeys("press-1", "press-2");
         assertThat(states()).containsExactly("press-1 pending", "press-2 pending", "press-3 held");
         assertThat(workers.status().getLast().why()).contains("line 4: 'press-3' has no value 'plc'");
-        assertThat(file.compare(bytes(FILE)).rejected()).isFalse();
-        Applied other = file.compare(bytes(FILE.replace("plc: a", "plc: c")));
-        assertThat(other.rejected()).as("a change for another worker").isFalse();
+        assertThat(file.preview(bytes(FILE)).wasRejected()).isFalse();
+        Applied other = file.preview(bytes(FILE.replace("plc: a", "plc: c")));
+        assertThat(other.wasRejected()).as("a change for another worker").isFalse();
         assertThat(other.workers()).extracting(Applied.WorkerChanges::name).containsExactly("press-1");
-        assertThat(file.compare(bytes(FILE.replace("{plc: b}", "{}"))).rejected())
+        assertThat(file.preview(bytes(FILE.replace("{plc: b}", "{}"))).wasRejected())
                 .as("a further worker lacks it")
                 .isTrue();
         assertThat(file.revisions()).hasSize(1);
@@ -187,7 +187,7 @@ class WorkerPartsTest {
 
         Applied applied = file.apply(bytes(text.formatted(slip.contains("renamed") ? "stamp" : "press", slip)));
 
-        assertThat(applied.rejected()).isTrue();
+        assertThat(applied.wasRejected()).isTrue();
         assertThat(applied.faults())
                 .singleElement()
                 .satisfies(fault -> assertThat(fault.line()).isEqualTo(4));
@@ -255,7 +255,7 @@ class WorkerPartsTest {
 
     private Applied apply(String text) throws ApplyException {
         Applied applied = file.apply(bytes(text));
-        assertThat(applied.rejected()).as(applied.faults().toString()).isFalse();
+        assertThat(applied.wasRejected()).as(applied.faults().toString()).isFalse();
         return applied;
     }
 

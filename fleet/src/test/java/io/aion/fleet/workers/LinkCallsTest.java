@@ -37,12 +37,12 @@ class LinkCallsTest {
                             .body())
                     .isEqualTo(largest);
             assertThat(worker.call(LinkCall.get("/echo"), LONG).status()).isEqualTo(200);
-            assertThat(master.call(LinkCall.get("/slow"), Duration.ofMillis(10)).problem())
+            assertThat(master.call(LinkCall.get("/slow"), Duration.ofMillis(10)).errorMessage())
                     .startsWith("press-1 has not answered");
 
             other.shutdownOutput();
 
-            assertThat(slow.get().problem()).isEqualTo("press-1 is not connected");
+            assertThat(slow.get().errorMessage()).isEqualTo("press-1 is not connected");
         } finally {
             released.complete(true);
         }

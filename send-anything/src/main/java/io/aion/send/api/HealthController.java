@@ -44,6 +44,6 @@ public final class HealthController {
     @GetMapping("/api/health")
     public DeviceHealth health(@RequestParam(defaultValue = "true") boolean readDead) {
         return new DeviceHealth(
-                health.current(readDead).troubles(), home.writes().orElse(null), notifier.failure());
+                health.current(readDead).troubles(), home.diskWrites().orElse(null), notifier.failure());
     }
 }

@@ -175,7 +175,7 @@ public final class TrustController {
             TrustedDevice joined = sockets.joiner().join(asked.code() == null ? "" : asked.code(), allow);
             port.openAsync();
             if (Boolean.TRUE.equals(asked.manage())) {
-                master.manage(joined.name(), true);
+                master.setManagedBy(joined.name(), true);
             }
             return view(joined);
         });
@@ -190,7 +190,7 @@ public final class TrustController {
                     if (asked.manage() != null
                             && devices.all().stream()
                                     .anyMatch(device -> device.name().equals(name))) {
-                        master.manage(name, asked.manage());
+                        master.setManagedBy(name, asked.manage());
                     }
                     return devices.allow(name, allow, Boolean.TRUE.equals(asked.only()));
                 })
@@ -215,8 +215,8 @@ public final class TrustController {
                 allowed.stream().sorted().toList(),
                 sockets.isConnected(device.name()),
                 device.seen(),
-                sockets.masterChoice().manager().equals(name),
-                sockets.masterChoice().master().equals(name) ? master.fault() : "");
+                sockets.masterChoice().managingMaster().equals(name),
+                sockets.masterChoice().master().equals(name) ? master.disconnectReason() : "");
     }
 
     private static ProblemException unknown(String name) {

@@ -246,7 +246,7 @@ public final class DeviceReceiver implements AutoCloseable {
         binder.close();
         ServerSocket listening = server;
         if (listening != null) {
-            ConnectionFaults.close(listening);
+            ConnectionFaults.closeQuietly(listening);
         }
         reverseDialers.close();
         drainConnections();

@@ -128,7 +128,7 @@ final class OriginalChannel implements AutoCloseable {
         }
         throw new DeviceRefusedException("an AION answers at port " + port
                 + " there, but not at the one for other devices. If the devices have not joined, "
-                + ConnectionFaults.HOW_TO_JOIN
+                + ConnectionFaults.JOIN_ADVICE
                 + "; else correct aionPort here, or aion.send-anything.device.address there");
     }
 

@@ -218,7 +218,7 @@ public final class FrameSocket implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
-        ConnectionFaults.close(socket);
+        ConnectionFaults.closeQuietly(socket);
     }
 
     /** Returns whether {@link #close()} was called. */

@@ -74,7 +74,7 @@ public final class Enrolment implements AutoCloseable {
                 master.name(),
                 "deviceName: " + JsonMapper.shared().writeValueAsString(master.knownAs()) + "\nmicroservices: {}\n");
         onJoined.run();
-        link.manage(master.name(), true);
+        link.setManagedBy(master.name(), true);
     }
 
     @Override

@@ -22,7 +22,7 @@ final class PlainSockets {
      */
     void closeAll() {
         open.removeIf(socket -> {
-            ConnectionFaults.close(socket);
+            ConnectionFaults.closeQuietly(socket);
             return true;
         });
     }

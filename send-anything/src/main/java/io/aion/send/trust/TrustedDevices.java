@@ -126,17 +126,17 @@ public final class TrustedDevices implements JoinedDevices {
     }
 
     @Override
-    public Map<String, String> keys() {
+    public Map<String, String> publicKeys() {
         return all().stream().collect(Collectors.toMap(TrustedDevice::name, TrustedDevice::key));
     }
 
     @Override
-    public Optional<String> keyOf(String device) {
+    public Optional<String> publicKeyOf(String device) {
         return findByName(device).map(TrustedDevice::key);
     }
 
     @Override
-    public String fault() {
+    public String loadError() {
         return fault;
     }
 

@@ -54,7 +54,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private final Map<TlsSocket, String> open = new ConcurrentHashMap<>();
 
     private final PlainSockets plain = new PlainSockets();
-    private volatile Consumer<AcceptedSocket> workerHandler = accepted -> ConnectionFaults.close(accepted.socket());
+    private volatile Consumer<AcceptedSocket> workerHandler = accepted -> ConnectionFaults.closeQuietly(accepted.socket());
 
     /**
      * Loads the trusted devices. This device's key is created on first use.
@@ -129,7 +129,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private void closeUntrusted() {
         open.forEach((socket, other) -> {
             if (!hasJoined(other)) {
-                ConnectionFaults.close(socket);
+                ConnectionFaults.closeQuietly(socket);
             }
         });
     }
@@ -146,7 +146,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                 return socket;
             }
             // An IOException that is not a refusal lets the caller fall back to aion-core's protocol.
-            throw new IOException("the devices have not joined; " + ConnectionFaults.HOW_TO_JOIN);
+            throw new IOException("the devices have not joined; " + ConnectionFaults.JOIN_ADVICE);
         }
         return connect(device, host, port, timeout, DeviceTls.DEVICE);
     }
@@ -216,7 +216,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         open.put(socket, device);
         if (devices.findByName(device).isEmpty()) {
             socket.close();
-            throw new DeviceRefusedException("the devices have not joined; " + ConnectionFaults.HOW_TO_JOIN);
+            throw new DeviceRefusedException("the devices have not joined; " + ConnectionFaults.JOIN_ADVICE);
         }
         devices.markSeen(device);
         return socket;
@@ -277,7 +277,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                 return Optional.of(new AcceptedSocket(
                         new SocketWrapper(socket, in),
                         "",
-                        plainText ? "" : "kanban come here only encrypted; " + ConnectionFaults.HOW_TO_JOIN));
+                        plainText ? "" : "kanban come here only encrypted; " + ConnectionFaults.JOIN_ADVICE));
             }
             handshakes.add(socket);
             TlsSocket accepted = handshaker.accept(socket, in);
@@ -296,7 +296,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             return new AcceptedSocket(
                     accepted,
                     "",
-                    "the devices have not joined, or one has removed the other; " + ConnectionFaults.HOW_TO_JOIN);
+                    "the devices have not joined, or one has removed the other; " + ConnectionFaults.JOIN_ADVICE);
         }
         return new AcceptedSocket(
                 register(accepted, device.get().name()), device.get().name(), "");
@@ -305,7 +305,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     /** Closes all TLS connections, and stores the last-seen times. */
     @Override
     public void close() {
-        open.keySet().forEach(ConnectionFaults::close);
+        open.keySet().forEach(ConnectionFaults::closeQuietly);
         devices.saveLastSeen();
     }
 }

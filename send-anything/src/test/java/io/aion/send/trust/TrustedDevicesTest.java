@@ -62,9 +62,9 @@ class TrustedDevicesTest {
             Files.writeString(file, content);
             TrustedDevices devices = devices();
             assertThat(devices.all()).isEmpty();
-            assertThat(devices.fault()).contains(file.toString(), "restore the file, or delete it");
+            assertThat(devices.loadError()).contains(file.toString(), "restore the file, or delete it");
             assertThatThrownBy(() -> devices.trust("edge-2", "key", "edge-1", Set.of()))
-                    .hasMessage(devices.fault());
+                    .hasMessage(devices.loadError());
             assertThat(file).hasContent(content);
         }
     }

@@ -209,7 +209,7 @@ class TrustedSocketsTest {
                 SocketDevice.talk(later, one.accepted());
             }
         } finally {
-            silent.forEach(ConnectionFaults::close);
+            silent.forEach(ConnectionFaults::closeQuietly);
         }
     }
 

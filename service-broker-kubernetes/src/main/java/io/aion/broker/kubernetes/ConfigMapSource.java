@@ -80,11 +80,11 @@ public final class ConfigMapSource implements ServicesSource {
     }
 
     @Override
-    public SourceContent look(long limit) throws IOException {
+    public SourceContent readContent(long limit) throws IOException {
         // Check the store too, because the informer delivers the first event before it reports that it has synced.
         if (!informer.hasSynced() && informer.getStore().list().isEmpty()) {
             if (watchError.isEmpty()) {
-                return new SourceContent.NotYet();
+                return new SourceContent.NotLoaded();
             }
             throw new IOException(watchError);
         }

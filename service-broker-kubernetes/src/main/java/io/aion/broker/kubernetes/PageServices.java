@@ -123,7 +123,7 @@ final class PageServices implements PublishedPorts {
 
     private Map<String, RuntimeException> applyAll() {
         Map<String, RuntimeException> failures = new TreeMap<>();
-        if (!file.known() || !isLeader.getAsBoolean()) {
+        if (!file.isLoaded() || !isLeader.getAsBoolean()) {
             return failures;
         }
         List<UserPage> pages = PageResources.served(file.current());

@@ -18,7 +18,7 @@ class PageServicesTest {
 
     private static final String FILE = "{microservices: {}, pages: {hall: {port: 8100, nodePort: 30810}}}";
 
-    private record Fixed(ServicesFile current, boolean known) implements DesiredState {
+    private record Fixed(ServicesFile current, boolean isLoaded) implements DesiredState {
         @Override
         public void onChange(Consumer<ServicesFile> listener) {}
     }

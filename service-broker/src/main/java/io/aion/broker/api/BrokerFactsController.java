@@ -72,7 +72,7 @@ public final class BrokerFactsController {
                 conditions.evaluate(
                         instances.facts(), clock.instant(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
                 topology.status().alarm(),
-                file.inEffect().replacesTakenBack() ? "" : Applied.firstError(file.faults()),
+                file.inEffect().isSourceRolledBack() ? "" : Applied.firstError(file.faults()),
                 rollout.state().equals("stopped") && rollout.endedAt() instanceof Instant at
                         ? new HealthFacts.StoppedRollout(rollout.summary(), at)
                         : null,

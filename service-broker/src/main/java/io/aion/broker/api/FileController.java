@@ -9,7 +9,7 @@ import io.aion.fleet.desired.MaskedYaml;
 import io.aion.fleet.desired.Revision;
 import io.aion.fleet.desired.RevisionChanges;
 import io.aion.fleet.desired.ServicesDir;
-import io.aion.fleet.master.FolderApply;
+import io.aion.fleet.master.FolderApplier;
 import io.aion.programs.ContentHash;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
@@ -60,7 +60,7 @@ public final class FileController {
     private static final Duration EFFECT_WAIT = Duration.ofSeconds(25);
 
     private final DesiredFile file;
-    private final FolderApply folder;
+    private final FolderApplier folder;
     private final PublishedPorts ports;
     private final ApiToken token;
     private final ServicesDir servicesDir;
@@ -71,7 +71,7 @@ public final class FileController {
 
     public FileController(
             DesiredFile file,
-            FolderApply folder,
+            FolderApplier folder,
             ApiToken token,
             ServicesDir servicesDir,
             PublishedPorts ports,
@@ -97,9 +97,9 @@ public final class FileController {
             @RequestParam(defaultValue = "false") boolean written,
             @RequestHeader(name = "Authorization", required = false) @Nullable String authorization) {
         if (!hasToken(authorization)) {
-            return ResponseEntity.ok(masked(file.text()));
+            return ResponseEntity.ok(masked(file.validText()));
         }
-        byte[] text = written ? file.sourceText() : file.text();
+        byte[] text = written ? file.sourceText() : file.validText();
         return ResponseEntity.ok().eTag(ContentHash.of(ProgramPins.strip(text))).body(text);
     }
 
@@ -130,7 +130,7 @@ public final class FileController {
         byte[] text = orEmpty(content);
         if (dryRun) {
             AuditFilter.skip(request);
-            return respond(folder.compare(text, validUpload(upload), rollback), text);
+            return respond(folder.preview(text, validUpload(upload), rollback), text);
         }
         AuditFilter.describe(request, (rollback ? "back to " : "") + "services.yml", AuditEntry.DONE);
         Applied applied = folder.apply(
@@ -140,12 +140,12 @@ public final class FileController {
                 current ->
                         ifMatch.equals(ANY) || ifMatch.contains('"' + ContentHash.of(ProgramPins.strip(current)) + '"'),
                 Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
-        if (applied.rejected()) {
+        if (applied.wasRejected()) {
             publisher.publishEvent(new Refused(Applied.firstError(applied.faults())));
             return respond(applied, text);
         }
         if (applied.changed()) {
-            file.awaitEffect(EFFECT_WAIT);
+            file.awaitNoPendingFile(EFFECT_WAIT);
         }
         return respond(applied.withAddresses(ports.addresses()), text);
     }
@@ -159,7 +159,7 @@ public final class FileController {
             @RequestParam(defaultValue = "") String upload)
             throws IOException {
         byte[] text = orEmpty(content);
-        return respond(folder.compare(text, validUpload(upload), rollback), text);
+        return respond(folder.preview(text, validUpload(upload), rollback), text);
     }
 
     /** Returns the stored revisions of the file. */
@@ -176,7 +176,7 @@ public final class FileController {
             @PathVariable String id,
             @RequestHeader(name = "Authorization", required = false) @Nullable String authorization)
             throws IOException {
-        byte[] content = file.revision(id)
+        byte[] content = file.revisionText(id)
                 .orElseThrow(() -> ProblemException.notFound(
                         "there is no revision " + id + "; GET /api/file/revisions lists them"));
         return hasToken(authorization) ? content : masked(content);
@@ -218,8 +218,8 @@ public final class FileController {
     }
 
     private ResponseEntity<Applied> respond(Applied applied, byte[] text) {
-        return applied.rejected()
+        return applied.wasRejected()
                 ? ResponseEntity.status(HttpStatus.UNPROCESSABLE_CONTENT).body(applied)
-                : ResponseEntity.ok(applied.withServicesDir(servicesDir.usedBy(text)));
+                : ResponseEntity.ok(applied.withServicesDir(servicesDir.pathsUsedBy(text)));
     }
 }

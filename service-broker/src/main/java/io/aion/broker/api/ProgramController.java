@@ -67,7 +67,7 @@ public final class ProgramController {
             @RequestParam int bytes,
             HttpServletRequest request)
             throws IOException {
-        if (!workers.programs(CallerHeaders.user(request)).contains(id)) {
+        if (!workers.fetchableProgramIds(CallerHeaders.user(request)).contains(id)) {
             throw ProblemException.notFound("this program is not assigned to the calling worker");
         }
         if (from < 0 || bytes < 0 || bytes > MAX_CHUNK_BYTES) {

@@ -62,7 +62,7 @@ public final class RolloutController {
      */
     @PostMapping("/first")
     public RolloutView first(@RequestParam(defaultValue = "") String worker) {
-        workers.chooseFirst(worker);
+        workers.setFirstWorker(worker);
         return workers.rollout();
     }
 }

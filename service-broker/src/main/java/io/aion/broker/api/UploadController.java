@@ -67,7 +67,7 @@ public final class UploadController {
         AuditFilter.skip(request);
         return new WantedFiles(
                 servicesDir.folder().toAbsolutePath().toString(),
-                writable ? servicesDir.namedBy(file.parseAccepted(content)) : List.of());
+                writable ? servicesDir.filesToUploadFor(file.parseAccepted(content)) : List.of());
     }
 
     /**

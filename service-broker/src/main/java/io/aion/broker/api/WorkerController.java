@@ -72,19 +72,19 @@ public final class WorkerController {
      */
     @PostMapping("/api/workers/{name}/hold")
     public WorkerStatus hold(@PathVariable String name) {
-        return workers.hold(name, true);
+        return workers.setHeld(name, true);
     }
 
     /** Releases a held worker of this master, so that it gets its current part of services.yml. */
     @PostMapping("/api/workers/{name}/release")
     public WorkerStatus release(@PathVariable String name) {
-        return workers.hold(name, false);
+        return workers.setHeld(name, false);
     }
 
     /** Returns the status that this worker reports to its master. */
     @GetMapping("/api/file/status")
     public FileStatus status() {
-        byte[] text = file.text();
+        byte[] text = file.validText();
         return new FileStatus(
                 // An empty hash makes the master send this worker's services.yml again. That is needed if the file
                 // could not be saved, a program is missing, or the required AION version is not running yet.

@@ -9,7 +9,7 @@ import io.aion.broker.topology.SpillPlan;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyPlan;
-import io.aion.fleet.desired.WaitingFile;
+import io.aion.fleet.desired.PendingFile;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
@@ -70,7 +70,7 @@ public final class TopologyReconciler implements AutoCloseable {
     private final SpillManager spills;
     private final BatchGates batches;
     private final IdlePace pace = new IdlePace();
-    private volatile Optional<WaitingFile> pendingFile = Optional.empty();
+    private volatile Optional<PendingFile> pendingFile = Optional.empty();
     private volatile BooleanSupplier rulesUpdated = () -> false;
     private volatile Instant nextDue = Instant.MAX;
     private volatile Runnable onChange = () -> {};
@@ -125,7 +125,7 @@ public final class TopologyReconciler implements AutoCloseable {
      *
      * @param rulesUpdated tests whether the rules (microservices that run inside AION) have adopted the current file
      */
-    public void watchPendingFile(WaitingFile file, BooleanSupplier rulesUpdated) {
+    public void watchPendingFile(PendingFile file, BooleanSupplier rulesUpdated) {
         this.rulesUpdated = rulesUpdated;
         pendingFile = Optional.of(file);
     }
@@ -281,7 +281,7 @@ public final class TopologyReconciler implements AutoCloseable {
     private boolean pass() throws InterruptedException {
         // The result is not needed. On standby, this call checks whether the leader has put the pending file into
         // effect.
-        pendingFile.ifPresent(WaitingFile::pendingEdges);
+        pendingFile.ifPresent(PendingFile::pendingEdges);
         Topology desired = state.desired();
         boolean runAgain = false;
         long current = leaderTerm.getAsLong();
@@ -405,7 +405,7 @@ public final class TopologyReconciler implements AutoCloseable {
         return !report.hasAlarm()
                 && !observer.anyHalfFull(settings.limits().queueBytes())
                 && !observed.queues().containsKey(Names.HOLD_QUEUE)
-                && pendingFile.flatMap(WaitingFile::pendingEdges).isEmpty();
+                && pendingFile.flatMap(PendingFile::pendingEdges).isEmpty();
     }
 
     /** Advances a pending edge move and returns whether to run again immediately. */
@@ -416,7 +416,7 @@ public final class TopologyReconciler implements AutoCloseable {
                 .getOrDefault(queue, QueueLoad.NONE)
                 .isHalfFull(settings.limits().queueBytes())));
         pendingFile.ifPresent(pending -> pending.updateQueueState(refused, bypassed.backlogs(held)));
-        Optional<MovedEdges> moved = pendingFile.flatMap(WaitingFile::pendingEdges);
+        Optional<MovedEdges> moved = pendingFile.flatMap(PendingFile::pendingEdges);
         Optional<ServicesFile> file = state.fileOf(desired);
         if (file.isEmpty()) {
             return false;
@@ -431,7 +431,7 @@ public final class TopologyReconciler implements AutoCloseable {
         }
         if (hold.drain(held, moved.get(), file.get())) {
             bypassed.setAside(moved.get().bypassed().keySet());
-            pendingFile.orElseThrow().proceed(moved.get());
+            pendingFile.orElseThrow().activateAfterDrain(moved.get());
         }
         return false;
     }

@@ -73,7 +73,7 @@ class MovedEdgeTest extends OwnedTopology {
             // The release can be refused too.
             byte[] longer = bytes(
                     FILE.formatted("{name: b}, {name: step}", "") + "  step: {nextService: {default: [{name: c}]}}\n");
-            assertThat(file.compare(longer).faults().toString()).contains("a queue after a");
+            assertThat(file.preview(longer).faults().toString()).contains("a queue after a");
             adopted = true;
             sendUntil(() -> file.pendingEdges().isEmpty() && owner.status().inPlace());
             assertThat(others.current(Duration.ZERO)).isEqualTo(file.current());
@@ -133,7 +133,7 @@ class MovedEdgeTest extends OwnedTopology {
         try (DesiredFile file = follow()) {
             file.apply(CHAIN);
             await().atMost(SOON).until(() -> owner.status().inPlace());
-            assertThat(file.compare(longer).faults().toString()).doesNotContain("waits");
+            assertThat(file.preview(longer).faults().toString()).doesNotContain("waits");
             // With a reader that is only slow, the queue gets no spill.
             channel.basicQos(1);
             channel.basicConsume(Names.beforeQueue("b", 1), false, (_, _) -> {}, _ -> {});
@@ -141,7 +141,7 @@ class MovedEdgeTest extends OwnedTopology {
                 publish(Names.afterExchange("a"), "default.1", "x".repeat((int) (Files.LIMITS.queueBytes() / 100)));
             }
             await().atMost(SOON)
-                    .until(() -> file.compare(longer).faults().toString().contains("a queue after a"));
+                    .until(() -> file.preview(longer).faults().toString().contains("a queue after a"));
 
             file.apply(DIRECT);
             await().atMost(SOON).until(() -> owner.status().pending().toString().contains("waits for room"));
@@ -175,7 +175,7 @@ class MovedEdgeTest extends OwnedTopology {
 
             sendUntil(() -> emptier.state("b").filter(its -> !its.running()).isPresent());
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
-            assertThat(file.compare(CHAIN).faults().toString()).contains("around b", "moves to the dead-letter queue");
+            assertThat(file.preview(CHAIN).faults().toString()).contains("around b", "moves to the dead-letter queue");
         }
         startReceivers();
         channel.basicConsume(
@@ -186,7 +186,7 @@ class MovedEdgeTest extends OwnedTopology {
     private DesiredFile follow() throws IOException {
         DesiredSettings settings = new DesiredSettings(home, 10_000, 20, Duration.ofSeconds(1));
         DesiredFile file = DesiredFile.open(
-                settings.file(), settings, new FleetStore(home), _ -> List.of(), () -> true, Clock.systemUTC());
+                settings.createFolderSource(), settings, new FleetStore(home), _ -> List.of(), () -> true, Clock.systemUTC());
         owner.watchPendingFile(file, this::rulesFollow);
         file.onChange(owner::setDesired);
         owner.setDesired(file.current());

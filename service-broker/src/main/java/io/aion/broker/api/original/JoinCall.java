@@ -45,7 +45,7 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
         Map<String, Boolean> started = new TreeMap<>();
         ((Map<?, ?>) meta.getOrDefault("started", Map.of()))
                 .forEach((name, running) -> started.put((String) name, (Boolean) running));
-        workers.report(this, started);
+        workers.recordStarted(this, started);
     }
 
     @Override

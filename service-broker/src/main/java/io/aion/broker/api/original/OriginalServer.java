@@ -6,7 +6,7 @@ import io.aion.broker.api.original.WireType.Message;
 import io.aion.broker.explain.InstanceFacts;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.master.OriginalWorkers;
-import io.aion.fleet.master.ProgramApply;
+import io.aion.fleet.master.ProgramApplier;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -97,7 +97,7 @@ public final class OriginalServer implements AutoCloseable {
     public OriginalServer(
             InetSocketAddress address,
             DesiredFile file,
-            ProgramApply apply,
+            ProgramApplier apply,
             OriginalWorkers workers,
             Supplier<List<InstanceFacts>> instances,
             BooleanSupplier isLeader) {
@@ -135,7 +135,7 @@ public final class OriginalServer implements AutoCloseable {
 
     private void deliver() {
         if (isLeader.getAsBoolean()) {
-            workers.deliver();
+            workers.deliverParts();
         } else {
             workers.disconnectAll(STANDING_BY);
         }

@@ -6,7 +6,7 @@ import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.master.OriginalWorkers;
-import io.aion.fleet.master.ProgramApply;
+import io.aion.fleet.master.ProgramApplier;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
 import io.aion.services.change.ServicesEdits;
@@ -30,12 +30,12 @@ import tools.jackson.databind.json.JsonMapper;
 final class ProjectCalls {
 
     private final DesiredFile file;
-    private final ProgramApply apply;
+    private final ProgramApplier apply;
     private final OriginalWorkers workers;
     private final Supplier<List<InstanceFacts>> instances;
 
     ProjectCalls(
-            DesiredFile file, ProgramApply apply, OriginalWorkers workers, Supplier<List<InstanceFacts>> instances) {
+            DesiredFile file, ProgramApplier apply, OriginalWorkers workers, Supplier<List<InstanceFacts>> instances) {
         this.file = file;
         this.apply = apply;
         this.workers = workers;
@@ -54,7 +54,7 @@ final class ProjectCalls {
 
     /** Removes the microservices that the setting names. As in aion-core, unknown names are ignored. */
     Map<String, Object> delete(Map<String, Object> setting) {
-        byte[] before = file.text();
+        byte[] before = file.validText();
         return ServicesEdits.removeMicroservices(before, names(setting))
                 .map(text -> replace(text, current -> ProgramPins.equalIgnoringPins(current, before)))
                 .orElseGet(() -> response("Success", OriginalMessages.OK));
@@ -69,7 +69,7 @@ final class ProjectCalls {
                 .forEach(facts -> running.put(facts.id().service(), true));
         Map<String, String> status = new TreeMap<>();
         status.put(workers.masterName() + "/127.0.0.1", JsonMapper.shared().writeValueAsString(running));
-        workers.started()
+        workers.startedServices()
                 .forEach((node, started) -> status.put(node, JsonMapper.shared().writeValueAsString(started)));
         return Map.of("response", response("", OriginalMessages.OK), "status", status);
     }
@@ -89,7 +89,7 @@ final class ProjectCalls {
         for (int i = 0; i < keys.size(); i++) {
             lines.add(formatFault(keys.get(i), applied.faults().get(i)));
         }
-        if (applied.rejected()) {
+        if (applied.wasRejected()) {
             return failed(lines);
         }
         if (applied.endsEverything()) {

@@ -16,7 +16,7 @@ import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.master.FleetStore;
 import io.aion.fleet.master.OriginalWorkers;
-import io.aion.fleet.master.ProgramApply;
+import io.aion.fleet.master.ProgramApplier;
 import io.aion.fleet.master.Workers;
 import io.aion.services.Fault;
 import java.io.IOException;
@@ -107,12 +107,12 @@ class OriginalToolsTest {
     private void open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder.resolve("config"), 1 << 20, 5, Duration.ofHours(1));
         FleetStore store = new FleetStore(settings.folder());
-        file = DesiredFile.open(settings.file(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
+        file = DesiredFile.open(settings.createFolderSource(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
         workers = new OriginalWorkers(file, store);
         server = new OriginalServer(
                 new InetSocketAddress("127.0.0.1", 0),
                 file,
-                new ProgramApply(
+                new ProgramApplier(
                         file,
                         settings,
                         store,
@@ -220,7 +220,7 @@ class OriginalToolsTest {
                         "{\"camera\":true,\"store\":false}")));
 
         apply(text().replace("60000", "70000").replace("directoryPath: eye", "directoryPath: eye\n    gpu: 1"));
-        workers.deliver();
+        workers.deliverParts();
         apply("microservices: {report: {targetNode: edge}}");
         assertThat(map(edge.next(), 1)).containsOnlyKeys("report");
     }
@@ -306,7 +306,7 @@ class OriginalToolsTest {
     }
 
     private String text() {
-        return new String(file.text(), StandardCharsets.UTF_8);
+        return new String(file.validText(), StandardCharsets.UTF_8);
     }
 
     private List<String> states() {

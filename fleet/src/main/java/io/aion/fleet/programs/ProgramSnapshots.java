@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * Takes snapshots of the program folders that a master distributes to its worker devices. <em>Pins</em> each folder by
  * writing the snapshot's version ID into the text of services.yml.
  */
-public final class Programs {
+public final class ProgramSnapshots {
 
     /** How to treat a folder that the text does not pin yet. */
     public enum PinMode {
@@ -48,11 +48,11 @@ public final class Programs {
     public record PinnedText(byte[] text, Map<String, Fault> faults) {}
 
     /**
-     * The microservice that needs a folder, and its line in services.yml. Both appear in error messages. {@link #AION}
+     * The microservice that needs a folder, and its line in services.yml. Both appear in error messages. {@link #AION_ARCHIVES}
      * stands for the key {@code aionArchives}, whose folder holds the AION release for the workers.
      */
-    public record FolderUser(String name, int line) {
-        static final FolderUser AION = new FolderUser("aionArchives", 1);
+    public record FolderReference(String name, int line) {
+        static final FolderReference AION_ARCHIVES = new FolderReference("aionArchives", 1);
     }
 
     private final Path home;
@@ -68,7 +68,7 @@ public final class Programs {
      *
      * @param servicesDir {@code AION_SERVICES_DIR}
      */
-    public Programs(Path home, Path servicesDir) {
+    public ProgramSnapshots(Path home, Path servicesDir) {
         this.home = home;
         this.servicesDir = servicesDir;
         store = new ProgramStore(home);
@@ -76,38 +76,38 @@ public final class Programs {
     }
 
     /** Returns each folder that a worker may need, with one microservice that uses it. */
-    public static Map<String, FolderUser> folders(SplitFile split) {
-        Map<String, FolderUser> users = new TreeMap<>();
+    public static Map<String, FolderReference> requiredFolders(SplitFile split) {
+        Map<String, FolderReference> references = new TreeMap<>();
         for (DevicePart part : split.workerParts().values()) {
             for (Microservice service : part.file().microservices().values()) {
                 ProgramFolders.deliverables(service)
-                        .forEach(folder -> users.putIfAbsent(folder, new FolderUser(service.name(), service.line())));
+                        .forEach(folder -> references.putIfAbsent(folder, new FolderReference(service.name(), service.line())));
             }
-            part.file().releaseFolder().ifPresent(folder -> users.put(folder, FolderUser.AION));
+            part.file().releaseFolder().ifPresent(folder -> references.put(folder, FolderReference.AION_ARCHIVES));
         }
-        return users;
+        return references;
     }
 
     /**
      * Pins the unpinned folders that exist on this device. Returns the text unchanged if there are none.
      *
-     * @param folders from {@link #folders}
+     * @param folders from {@link #requiredFolders}
      * @param fileName the file name for error messages
      * @param pinnedBefore the folders that the running file pins. If such a folder has been deleted, it gets
      *     {@link ProgramPins#NONE}
      */
     public PinnedText pin(
-            byte[] text, Map<String, FolderUser> folders, String fileName, PinMode mode, Set<String> pinnedBefore) {
-        Map<String, String> before = ProgramPins.read(text);
-        Map<String, FolderUser> users = new TreeMap<>(folders);
-        users.keySet().removeAll(before.keySet());
-        Map<String, String> pins = new TreeMap<>(before);
+            byte[] text, Map<String, FolderReference> folders, String fileName, PinMode mode, Set<String> pinnedBefore) {
+        Map<String, String> existingPins = ProgramPins.read(text);
+        Map<String, FolderReference> unpinnedFolders = new TreeMap<>(folders);
+        unpinnedFolders.keySet().removeAll(existingPins.keySet());
+        Map<String, String> pins = new TreeMap<>(existingPins);
         Map<String, Fault> faults = new TreeMap<>();
-        users.forEach((name, service) -> {
+        unpinnedFolders.forEach((name, reference) -> {
             try {
                 Path folder = ProgramFolders.resolve(name, home, servicesDir);
-                if (service.equals(FolderUser.AION) && mode != PinMode.LEAVE) {
-                    archives.check(folder);
+                if (reference.equals(FolderReference.AION_ARCHIVES) && mode != PinMode.LEAVE) {
+                    archives.verify(folder);
                 }
                 // NONE means that the folder is not distributed. A snapshot below replaces this pin.
                 if (pinnedBefore.contains(name)) {
@@ -118,10 +118,10 @@ public final class Programs {
                 }
             } catch (IOException | InvalidPathException e) {
                 pins.remove(name);
-                faults.put(name, distributionError(fileName, service, name, e));
+                faults.put(name, distributionError(fileName, reference, name, e));
             }
         });
-        return new PinnedText(pins.equals(before) ? text : ProgramPins.replace(text, pins), faults);
+        return new PinnedText(pins.equals(existingPins) ? text : ProgramPins.replace(text, pins), faults);
     }
 
     /** Deletes all versions except the given ones and those stored or fetched after {@code cutoff}. */
@@ -139,16 +139,16 @@ public final class Programs {
         if (mode == PinMode.LEAVE) {
             return Optional.of(ProgramPins.NONE);
         }
-        Optional<String> copied = ProgramFolders.copiedPath(name);
-        ProgramManifest manifest = copied.isPresent()
-                ? new ProgramManifest(listing.listRelative(servicesDir, copied.get()))
+        Optional<String> copiedPath = ProgramFolders.copiedPath(name);
+        ProgramManifest manifest = copiedPath.isPresent()
+                ? new ProgramManifest(listing.listRelative(servicesDir, copiedPath.get()))
                 : listing.list(folder);
         if (manifest.files().isEmpty()) {
             return Optional.empty();
         }
         if (mode == PinMode.STORE) {
             synchronized (storeLock) {
-                store(copied.isPresent() ? servicesDir : folder, manifest);
+                storeFiles(copiedPath.isPresent() ? servicesDir : folder, manifest);
             }
         }
         return Optional.of(manifest.id());
@@ -159,14 +159,14 @@ public final class Programs {
      * ({@code ./press}) or data to copy ({@code file press}). If a folder is listed in both ways, it is sent only as a
      * program.
      */
-    private static boolean isDistributed(String name, Path path, Set<String> all) {
+    private static boolean isDistributed(String name, Path path, Set<String> allNames) {
         return ProgramFolders.copiedPath(name)
-                .map(copied -> Files.isRegularFile(path) || (Files.isDirectory(path) && !all.contains("./" + copied)))
+                .map(copiedPath -> Files.isRegularFile(path) || (Files.isDirectory(path) && !allNames.contains("./" + copiedPath)))
                 .orElseGet(() -> Files.isDirectory(path));
     }
 
     /** Stores the files that are missing or corrupt in the store. */
-    private void store(Path folder, ProgramManifest manifest) throws IOException {
+    private void storeFiles(Path folder, ProgramManifest manifest) throws IOException {
         store.add(manifest);
         for (ProgramFile file : manifest.files()) {
             if (!store.hasContent(file)) {
@@ -182,15 +182,15 @@ public final class Programs {
         }
     }
 
-    private static Fault distributionError(String fileName, FolderUser service, String folder, Exception e) {
+    private static Fault distributionError(String fileName, FolderReference reference, String folder, Exception e) {
         String reason = e instanceof FileSystemException ? e.toString() : e.getMessage();
         return new Fault(
                 Severity.ERROR,
                 fileName,
-                service.line(),
+                reference.line(),
                 1,
-                "the folder " + folder + " of '" + service.name() + "' can't go to workers: " + reason,
-                service.equals(FolderUser.AION)
+                "the folder " + folder + " of '" + reference.name() + "' can't go to workers: " + reason,
+                reference.equals(FolderReference.AION_ARCHIVES)
                         ? "copy aion-VERSION.tar.gz into it"
                         : "correct that, or leave files out in the folder's .dockerignore");
     }

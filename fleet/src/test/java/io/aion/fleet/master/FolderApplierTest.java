@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 
 /** The files beside services.yml, from a user's folder to a device and on to its worker. */
-class FolderApplyTest {
+class FolderApplierTest {
 
     private static final String FILE = """
             microservices:
@@ -87,9 +87,9 @@ class FolderApplyTest {
     @Test
     void aChangeConcernsItsMicroserviceAloneAndARollbackUndoesIt() throws Exception {
         master.upload(FILE);
-        byte[] first = master.file.text();
-        Optional<String> watch = master.delivered.version(List.of("watch"));
-        Optional<String> limits = master.delivered.version(List.of("limits.csv"));
+        byte[] first = master.file.validText();
+        Optional<String> watch = master.delivered.versionOf(List.of("watch"));
+        Optional<String> limits = master.delivered.versionOf(List.of("limits.csv"));
         master.file.close();
         master = new Node("master", false);
         write("user/watch/run", "two");
@@ -98,12 +98,12 @@ class FolderApplyTest {
         master.upload(FILE);
         assertThat(root.resolve("master/config/watch/run")).hasContent("two");
         assertThat(root.resolve("master/config/watch/old.py")).doesNotExist();
-        assertThat(master.delivered.version(List.of("watch"))).isNotEqualTo(watch);
-        assertThat(master.delivered.version(List.of("limits.csv"))).isEqualTo(limits);
+        assertThat(master.delivered.versionOf(List.of("watch"))).isNotEqualTo(watch);
+        assertThat(master.delivered.versionOf(List.of("limits.csv"))).isEqualTo(limits);
 
         master.folder.apply(first, "", true, _ -> true, Author.UNKNOWN);
         assertThat(root.resolve("master/config/watch/run")).hasContent("one");
-        assertThat(master.delivered.version(List.of("watch"))).isEqualTo(watch);
+        assertThat(master.delivered.versionOf(List.of("watch"))).isEqualTo(watch);
     }
 
     @Test
@@ -123,7 +123,7 @@ class FolderApplyTest {
 
     @Test
     void aWrongFileChangesNothingBesideIt() throws Exception {
-        assertThat(master.upload(FILE + "  wrong: {scale: many}\n").rejected()).isTrue();
+        assertThat(master.upload(FILE + "  wrong: {scale: many}\n").wasRejected()).isTrue();
         assertThat(root.resolve("master/config/limits.csv")).doesNotExist();
     }
 
@@ -132,10 +132,10 @@ class FolderApplyTest {
     void aWorkerGetsItsFiles(boolean processes) throws Exception {
         Worker joined =
                 new Worker("shop", "a2V5", new Worker.MasterAddress("office", "127.0.0.1", 11_012), Set.of(), false);
-        master.fleet.workerList().write(List.of(joined), Set.of("shop"));
+        master.fleet.workerList().replaceJoined(List.of(joined), Set.of("shop"));
         master.file.syncWithFleet();
         master.upload(FILE.replaceAll("(watch|limits): \\{", "$0targetNode: shop, "));
-        DevicePart part = Objects.requireNonNull(master.file.parts().get("shop"));
+        DevicePart part = Objects.requireNonNull(master.file.workerParts().get("shop"));
         Node worker = new Node("shop", processes);
         assertThat(worker.place.missingPrograms(part.file().programs())).containsOnlyKeys("./watch", "file limits.csv");
 
@@ -167,22 +167,22 @@ class FolderApplyTest {
         private final FleetStore fleet;
         private final DesiredFile file;
         private final DeliveredFiles delivered;
-        private final FolderApply folder;
+        private final FolderApplier folder;
 
         Node(String name, boolean processes) throws IOException {
             place = new ServicesDir(root.resolve(name + "/config"), root.resolve(name), processes);
             DesiredSettings settings = new DesiredSettings(place.folder(), 1 << 20, 3, Duration.ofHours(1));
             fleet = new FleetStore(place.folder());
-            file = DesiredFile.open(settings.file(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
+            file = DesiredFile.open(settings.createFolderSource(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
             Workers workers = new Workers(
                     file, fleet, (_, _, _, _) -> new CompletableFuture<>(), Duration.ZERO, Clock.systemUTC(), () -> 0);
             delivered = new DeliveredFiles(place.home(), place.folder());
-            folder = new FolderApply(file, new ProgramApply(file, settings, fleet, workers), place, delivered);
+            folder = new FolderApplier(file, new ProgramApplier(file, settings, fleet, workers), place, delivered);
         }
 
         Applied upload(String text) throws IOException, ApplyException {
             List<ProgramFile> all = new ArrayList<>();
-            for (String path : place.namedBy(file.parseAccepted(FILE.getBytes(StandardCharsets.UTF_8)))) {
+            for (String path : place.filesToUploadFor(file.parseAccepted(FILE.getBytes(StandardCharsets.UTF_8)))) {
                 all.addAll(FolderListing.ofUser().listRelative(root.resolve("user"), path));
             }
             ProgramManifest manifest = new ProgramManifest(all);

@@ -9,7 +9,7 @@ import java.util.Set;
  * Controls a <em>pending</em> services.yml: a valid file that moves an edge (a route between two microservices). Such a
  * file takes effect only after the queues of the old route have drained.
  */
-public interface WaitingFile {
+public interface PendingFile {
 
     /** Returns the edges that must drain, or empty if no file is pending. */
     Optional<MovedEdges> pendingEdges();
@@ -17,14 +17,14 @@ public interface WaitingFile {
     /**
      * Reports the current state of the queues.
      *
-     * @param refused the microservices whose kanban a full queue may be rejecting
+     * @param rejectedSenders the microservices whose kanban a full queue may be rejecting
      * @param backlogs the microservices that will not finish their backlog soon
      */
-    void updateQueueState(Set<String> refused, Map<String, MovedEdges.BacklogReason> backlogs);
+    void updateQueueState(Set<String> rejectedSenders, Map<String, MovedEdges.BacklogReason> backlogs);
 
     /**
      * Puts the file into effect after the given edges have drained. Does nothing if {@link #pendingEdges} has changed
      * in the meantime.
      */
-    void proceed(MovedEdges drained);
+    void activateAfterDrain(MovedEdges drainedEdges);
 }

@@ -18,30 +18,30 @@ import org.slf4j.LoggerFactory;
  * Writes audit entries for changes that no API request records: upgrades of this device or its workers, and a
  * services.yml that was edited or rolled back.
  */
-public final class OutsideChanges {
+public final class NonApiChangeAuditor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OutsideChanges.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NonApiChangeAuditor.class);
     /** The values of {@link Author#via} for an edited file, a rolled-back roll-out, and the original AION's aionctl. */
     private static final Set<String> NON_API_SOURCES = Set.of("file", "rollout", "original");
 
-    private final AuditLog log;
+    private final AuditLog auditLog;
     private final AionHome home;
 
-    public OutsideChanges(AuditLog log, AionHome home) {
-        this.log = log;
+    public NonApiChangeAuditor(AuditLog auditLog, AionHome home) {
+        this.auditLog = auditLog;
         this.home = home;
     }
 
     /** Records AION's version if it differs from that of the last start. */
     public void recordVersion(String version) {
-        ifChanged(
+        rememberAndNotify(
                 ".version",
                 version,
-                before -> log.add(
-                        before.isEmpty() ? "begin" : "upgrade",
+                previous -> auditLog.add(
+                        previous.isEmpty() ? "begin" : "upgrade",
                         "",
                         "AION",
-                        before.isEmpty() ? version : before + " to " + version,
+                        previous.isEmpty() ? version : previous + " to " + version,
                         AuditEntry.DONE));
     }
 
@@ -58,24 +58,24 @@ public final class OutsideChanges {
      * folder with the AION archives, because a new archive in the same folder is a new request.
      */
     private void recordWorkerUpgrade(DesiredFile file, Author author) {
-        String target = file.parts().values().stream()
+        String requestedAion = file.workerParts().values().stream()
                 .map(DevicePart::file)
                 .flatMap(part -> part.releaseId().map(id -> "the AION in " + part.aionArchives() + ", " + id).stream())
                 .findFirst()
                 .orElse("their installed AION");
-        ifChanged(".ordered", target, before -> {
-            if (!before.isEmpty()) {
-                log.add("upgrade", author.name(), author.via(), "workers to " + target, "ordered");
+        rememberAndNotify(".ordered", requestedAion, previous -> {
+            if (!previous.isEmpty()) {
+                auditLog.add("upgrade", author.name(), author.via(), "workers to " + requestedAion, "ordered");
             }
         });
     }
 
     private void recordRevision(Revision revision) {
         if (NON_API_SOURCES.contains(revision.author().via())) {
-            ifChanged(
+            rememberAndNotify(
                     ".revision",
                     revision.id(),
-                    _ -> log.add(
+                    _ -> auditLog.add(
                             "apply",
                             revision.author().name(),
                             revision.author().via(),
@@ -88,16 +88,16 @@ public final class OutsideChanges {
      * Remembers a value in the file {@code audit/NAME}. If the value has changed, calls {@code onChange} with the
      * previous value, which is empty the first time.
      */
-    private void ifChanged(String name, String value, Consumer<String> onChange) {
-        AtomicFile last = new AtomicFile(home.root().resolve("audit").resolve(name));
+    private void rememberAndNotify(String fileName, String value, Consumer<String> onChange) {
+        AtomicFile valueFile = new AtomicFile(home.root().resolve("audit").resolve(fileName));
         try {
-            String earlier = last.read();
-            if (!earlier.equals(value)) {
-                onChange.accept(earlier);
-                last.write(value);
+            String previous = valueFile.read();
+            if (!previous.equals(value)) {
+                onChange.accept(previous);
+                valueFile.write(value);
             }
         } catch (IOException e) {
-            LOG.warn("{} can't be kept, so the audit log may lack or repeat a change: {}", last, e.toString());
+            LOG.warn("{} can't be kept, so the audit log may lack or repeat a change: {}", valueFile, e.toString());
         }
     }
 }

@@ -31,52 +31,52 @@ import org.slf4j.LoggerFactory;
  * holds the files that aionctl has uploaded, that a worker device has fetched from its master, or that belong to an
  * earlier revision. A <em>pin</em> is a comment in services.yml that records the version of such files.
  */
-public final class FolderApply {
+public final class FolderApplier {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FolderApply.class);
-    private static final int SHORT_HASH = 12;
+    private static final Logger LOG = LoggerFactory.getLogger(FolderApplier.class);
+    private static final int SHORT_HASH_LENGTH = 12;
 
-    private final DesiredFile file;
-    private final ProgramApply programs;
+    private final DesiredFile desiredFile;
+    private final ProgramApplier programApplier;
     private final ServicesDir servicesDir;
-    private final DeliveredFiles delivered;
+    private final DeliveredFiles deliveredFiles;
     private final ProgramStore store;
 
-    public FolderApply(DesiredFile file, ProgramApply programs, ServicesDir servicesDir, DeliveredFiles delivered) {
-        this.file = file;
-        this.programs = programs;
+    public FolderApplier(DesiredFile desiredFile, ProgramApplier programApplier, ServicesDir servicesDir, DeliveredFiles deliveredFiles) {
+        this.desiredFile = desiredFile;
+        this.programApplier = programApplier;
         this.servicesDir = servicesDir;
-        this.delivered = delivered;
+        this.deliveredFiles = deliveredFiles;
         store = new ProgramStore(servicesDir.home());
     }
 
     /**
      * Previews what {@link #apply} would change.
      *
-     * @param upload the ID of the manifest that a client has uploaded; empty for none
+     * @param uploadId the ID of the manifest that a client has uploaded; empty for none
      */
-    public Applied compare(byte[] text, String upload, boolean rollback) throws IOException {
-        return withFileSteps(programs.compare(pinUpload(text, upload), rollback), plan(text, upload, rollback));
+    public Applied preview(byte[] text, String uploadId, boolean isRollback) throws IOException {
+        return withFileSteps(programApplier.preview(pinUpload(text, uploadId), isRollback), planFileSteps(text, uploadId, isRollback));
     }
 
     /**
-     * Installs the files and calls {@link ProgramApply#apply}. Installs nothing if services.yml is rejected or was
+     * Installs the files and calls {@link ProgramApplier#apply}. Installs nothing if services.yml is rejected or was
      * changed concurrently.
      *
-     * @param expected tests whether the current text is the one on which the new text is based
+     * @param isExpectedText tests whether the current text is the one on which the new text is based
      */
     public synchronized Applied apply(
-            byte[] text, String upload, boolean rollback, Predicate<byte[]> expected, Author author)
+            byte[] text, String uploadId, boolean isRollback, Predicate<byte[]> isExpectedText, Author author)
             throws ApplyException, IOException {
-        byte[] pinned = pinUpload(text, upload);
-        List<FileStep> steps = plan(text, upload, rollback);
-        if (!steps.isEmpty() && expected.test(file.sourceText())) {
-            Applied plan = programs.compare(pinned, rollback);
-            if (plan.rejected()) {
-                return plan;
+        byte[] pinnedText = pinUpload(text, uploadId);
+        List<FileStep> steps = planFileSteps(text, uploadId, isRollback);
+        if (!steps.isEmpty() && isExpectedText.test(desiredFile.sourceText())) {
+            Applied preview = programApplier.preview(pinnedText, isRollback);
+            if (preview.wasRejected()) {
+                return preview;
             }
             try {
-                delivered.execute(steps);
+                deliveredFiles.execute(steps);
             } catch (IOException e) {
                 throw new ApplyException("the files beside services.yml can't be written to " + servicesDir.folder()
                         + ": " + (e instanceof FileSystemException ? e.toString() : e.getMessage()));
@@ -84,34 +84,34 @@ public final class FolderApply {
             // Also log the warnings, because on a worker device no user sees the result.
             steps.stream()
                     .filter(step -> step.action() == Action.KEEP)
-                    .forEach(step -> LOG.warn("{}", keptWarning(step)));
+                    .forEach(step -> LOG.warn("{}", keptFileWarning(step)));
         }
-        return withFileSteps(programs.apply(pinned, rollback, expected, author), steps);
+        return withFileSteps(programApplier.apply(pinnedText, isRollback, isExpectedText, author), steps);
     }
 
-    private static byte[] pinUpload(byte[] text, String upload) {
-        return upload.isEmpty() ? text : ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED_FILES, upload));
+    private static byte[] pinUpload(byte[] text, String uploadId) {
+        return uploadId.isEmpty() ? text : ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED_FILES, uploadId));
     }
 
     /**
      * Plans the file changes. The files come from the upload, if there is one. Otherwise they come from the pins in the
      * text, if the text is from a master or is a rollback.
      */
-    private List<FileStep> plan(byte[] text, String upload, boolean rollback) throws IOException {
-        List<ProgramFile> offered = new ArrayList<>();
+    private List<FileStep> planFileSteps(byte[] text, String uploadId, boolean isRollback) throws IOException {
+        List<ProgramFile> offeredFiles = new ArrayList<>();
         Map<String, String> pins = ProgramPins.read(text);
-        if (!upload.isEmpty()) {
-            offered.addAll(store.readManifest(upload)
-                    .orElseThrow(() -> new IOException("AION has no upload " + upload + "; apply the file again"))
+        if (!uploadId.isEmpty()) {
+            offeredFiles.addAll(store.readManifest(uploadId)
+                    .orElseThrow(() -> new IOException("AION has no upload " + uploadId + "; apply the file again"))
                     .files());
         } else if (DevicePart.masterOf(text).isPresent()) {
             for (Map.Entry<String, String> pin : pins.entrySet()) {
-                offered.addAll(fetchedFiles(pin.getKey(), pin.getValue()));
+                offeredFiles.addAll(filesToInstall(pin.getKey(), pin.getValue()));
             }
-        } else if (rollback && pins.get(ProgramFolders.UPLOADED_FILES) instanceof String id) {
-            offered.addAll(files(id));
+        } else if (isRollback && pins.get(ProgramFolders.UPLOADED_FILES) instanceof String id) {
+            offeredFiles.addAll(manifestFiles(id));
         }
-        return offered.isEmpty() ? List.of() : delivered.plan(offered, servicesDir.namedBy(file.parseAccepted(text)));
+        return offeredFiles.isEmpty() ? List.of() : deliveredFiles.plan(offeredFiles, servicesDir.filesToUploadFor(desiredFile.parseAccepted(text)));
     }
 
     /**
@@ -119,19 +119,19 @@ public final class FolderApply {
      * always installed. A program is installed only for pods, because they see only that folder. A local process runs
      * the program from the store.
      */
-    private List<ProgramFile> fetchedFiles(String name, String id) throws IOException {
-        if (ProgramFolders.copiedPath(name).isPresent()) {
-            return files(id);
+    private List<ProgramFile> filesToInstall(String pinName, String manifestId) throws IOException {
+        if (ProgramFolders.copiedPath(pinName).isPresent()) {
+            return manifestFiles(manifestId);
         }
-        return servicesDir.local() || !ProgramFolders.isInServicesDir(name)
+        return servicesDir.runsLocalProcesses() || !ProgramFolders.isInServicesDir(pinName)
                 ? List.of()
-                : files(id).stream()
-                        .map(entry -> entry.withPrefix(Path.of(name).normalize().toString()))
+                : manifestFiles(manifestId).stream()
+                        .map(entry -> entry.withPrefix(Path.of(pinName).normalize().toString()))
                         .toList();
     }
 
-    private List<ProgramFile> files(String id) throws IOException {
-        return store.readManifest(id).map(ProgramManifest::files).orElse(List.of());
+    private List<ProgramFile> manifestFiles(String manifestId) throws IOException {
+        return store.readManifest(manifestId).map(ProgramManifest::files).orElse(List.of());
     }
 
     private static Applied withFileSteps(Applied applied, List<FileStep> steps) {
@@ -148,16 +148,16 @@ public final class FolderApply {
                             "file",
                             path,
                             "content",
-                            step.before().substring(0, SHORT_HASH),
-                            step.file().hash().substring(0, SHORT_HASH)));
-                case KEEP -> faults.add(keptWarning(step));
+                            step.existingHash().substring(0, SHORT_HASH_LENGTH),
+                            step.file().hash().substring(0, SHORT_HASH_LENGTH)));
+                case KEEP -> faults.add(keptFileWarning(step));
                 case SAME -> {}
             }
         }
-        return applied.rejected() ? applied : applied.withChanges(changes).withFaults(faults);
+        return applied.wasRejected() ? applied : applied.withChanges(changes).withFaults(faults);
     }
 
-    private static Fault keptWarning(FileStep step) {
+    private static Fault keptFileWarning(FileStep step) {
         return new Fault(
                 Fault.Severity.WARNING,
                 "services.yml",

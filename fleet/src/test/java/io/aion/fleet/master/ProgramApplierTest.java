@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which version of a folder the master hands its workers, on real files. */
-class ProgramApplyTest {
+class ProgramApplierTest {
 
     private static final String FILE = """
             microservices:
@@ -74,10 +74,10 @@ class ProgramApplyTest {
         assertThat(apply(FILE).changed()).isFalse();
 
         write("config/press/run", "two");
-        Applied plan = programApply().compare(bytes(FILE), false);
+        Applied plan = programApply().preview(bytes(FILE), false);
         assertThat(home.resolve("programs/manifests").toFile().list()).hasSize(2);
         // The text in effect has the old pins, as that of `aionctl get file` has.
-        Applied applied = apply(new String(file.text(), StandardCharsets.UTF_8));
+        Applied applied = apply(new String(file.validText(), StandardCharsets.UTF_8));
 
         assertThat(applied.workers()).isEqualTo(plan.workers()).hasSize(1);
         assertThat(applied.workers().getFirst().changes())
@@ -91,10 +91,10 @@ class ProgramApplyTest {
     void aRollbackTakesTheProgramsOfItsRevision() throws Exception {
         Files.move(home.resolve("config/press"), home.resolve("away"));
         apply(FILE);
-        byte[] installedOnWorker = file.text();
+        byte[] installedOnWorker = file.validText();
         Files.move(home.resolve("away"), home.resolve("config/press"));
         apply(FILE);
-        byte[] first = file.text();
+        byte[] first = file.validText();
         String one = id("press-1");
         write("config/press/run", "two");
         apply(FILE);
@@ -170,7 +170,7 @@ class ProgramApplyTest {
                         "out leads out",
                         "in a circle",
                         "lost leads nowhere");
-        assertThat(file.known()).isFalse();
+        assertThat(file.isLoaded()).isFalse();
 
         restartWith(FILE);
         assertThat(part("press-1").errors()).hasSize(1);
@@ -214,11 +214,11 @@ class ProgramApplyTest {
 
     private void open() throws IOException {
         fleet = new FleetStore(settings.folder());
-        file = DesiredFile.open(settings.file(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
+        file = DesiredFile.open(settings.createFolderSource(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
     }
 
-    private ProgramApply programApply() {
-        return new ProgramApply(
+    private ProgramApplier programApply() {
+        return new ProgramApplier(
                 file,
                 settings,
                 fleet,
@@ -240,7 +240,7 @@ class ProgramApplyTest {
     private void join(String... names) throws IOException {
         MasterAddress master = new MasterAddress("office", "127.0.0.1", 11_012);
         fleet.workerList()
-                .write(
+                .replaceJoined(
                         Stream.of(names)
                                 .map(name -> new Worker(name, "a2V5", master, Set.of(), false))
                                 .toList(),
@@ -250,7 +250,7 @@ class ProgramApplyTest {
 
     private Applied apply(String text) throws ApplyException {
         Applied applied = programApply().apply(bytes(text), false, _ -> true, Author.UNKNOWN);
-        assertThat(applied.rejected()).as(applied.faults().toString()).isFalse();
+        assertThat(applied.wasRejected()).as(applied.faults().toString()).isFalse();
         return applied;
     }
 
@@ -262,7 +262,7 @@ class ProgramApplyTest {
     }
 
     private DevicePart part(String worker) {
-        return Objects.requireNonNull(file.parts().get(worker));
+        return Objects.requireNonNull(file.workerParts().get(worker));
     }
 
     private Map<String, String> programs(String worker) {

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class EventPlanTest {
+class EventPlannerTest {
 
     private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.createAlert("press", "no image");
 
-    private final EventPlan plan = new EventPlan();
+    private final EventPlanner plan = new EventPlanner();
 
     @Test
     void aTroubleIsAnEventWhenItHasSettledBeforeThatExpiresAndWhenItEnds() {

@@ -6,9 +6,9 @@ import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.desired.ServicesText;
-import io.aion.fleet.programs.Programs;
-import io.aion.fleet.programs.Programs.PinMode;
-import io.aion.fleet.programs.Programs.PinnedText;
+import io.aion.fleet.programs.ProgramSnapshots;
+import io.aion.fleet.programs.ProgramSnapshots.PinMode;
+import io.aion.fleet.programs.ProgramSnapshots.PinnedText;
 import io.aion.fleet.rollout.RolloutMessages;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
@@ -27,15 +27,15 @@ import java.util.stream.Stream;
  * program folder, and <em>pins</em> the folder by writing the snapshot's version ID into the text. That step is slow,
  * so it runs outside the lock of {@link DesiredFile}, which is also needed to process the workers' reports.
  */
-public final class ProgramApply {
+public final class ProgramApplier {
 
-    private final DesiredFile file;
+    private final DesiredFile desiredFile;
     private final DesiredSettings settings;
     private final FleetStore store;
     private final Workers workers;
 
-    public ProgramApply(DesiredFile file, DesiredSettings settings, FleetStore store, Workers workers) {
-        this.file = file;
+    public ProgramApplier(DesiredFile desiredFile, DesiredSettings settings, FleetStore store, Workers workers) {
+        this.desiredFile = desiredFile;
         this.settings = settings;
         this.store = store;
         this.workers = workers;
@@ -44,24 +44,24 @@ public final class ProgramApply {
     /**
      * Previews what {@link #apply} would change.
      *
-     * @param rollback whether the text is an earlier revision. If so, its pinned programs are used instead of the
+     * @param isRollback whether the text is an earlier revision. If so, its pinned programs are used instead of the
      *     current folders
      */
-    public Applied compare(byte[] text, boolean rollback) {
-        PinnedText pinned = pin(text, rollback ? PinMode.LEAVE : PinMode.PLAN);
-        return withPinFaults(file.compare(pinned.text()), pinned);
+    public Applied preview(byte[] text, boolean isRollback) {
+        PinnedText pinned = pin(text, isRollback ? PinMode.LEAVE : PinMode.PLAN);
+        return withPinFaults(desiredFile.preview(pinned.text()), pinned);
     }
 
     /**
      * Pins the programs and calls {@link DesiredFile#apply(byte[], Predicate, Author)}. A folder that cannot be
      * distributed is an error.
      */
-    public Applied apply(byte[] text, boolean rollback, Predicate<byte[]> expected, Author author)
+    public Applied apply(byte[] text, boolean isRollback, Predicate<byte[]> isExpectedText, Author author)
             throws ApplyException {
-        PinnedText pinned = pin(text, rollback ? PinMode.LEAVE : PinMode.STORE);
-        boolean rejected = Applied.anyError(List.copyOf(pinned.faults().values()));
+        PinnedText pinned = pin(text, isRollback ? PinMode.LEAVE : PinMode.STORE);
+        boolean isRejected = Applied.containsError(List.copyOf(pinned.faults().values()));
         return withPinFaults(
-                rejected ? file.compare(pinned.text()) : file.apply(pinned.text(), expected, author), pinned);
+                isRejected ? desiredFile.preview(pinned.text()) : desiredFile.apply(pinned.text(), isExpectedText, author), pinned);
     }
 
     /**
@@ -71,28 +71,28 @@ public final class ProgramApply {
     private PinnedText pin(byte[] text, PinMode mode) {
         // Pin nothing if there are no workers, if the text is too large, or if it came from a master. Workers that run
         // the original AION do not count, because they get no programs.
-        if (store.workerList().ofKind(false).isEmpty()
-                || text.length > settings.limit()
+        if (store.workerList().whereRunsOriginal(false).isEmpty()
+                || text.length > settings.maxBytes()
                 || DevicePart.masterOf(text).isPresent()) {
             return new PinnedText(text, Map.of());
         }
-        byte[] content = ServicesText.utf8(text, settings.limit());
-        Map<String, String> uploaded = ProgramPins.read(content);
-        uploaded.keySet().retainAll(Set.of(ProgramFolders.UPLOADED_FILES));
+        byte[] content = ServicesText.toUtf8(text, settings.maxBytes());
+        Map<String, String> uploadPin = ProgramPins.read(content);
+        uploadPin.keySet().retainAll(Set.of(ProgramFolders.UPLOADED_FILES));
         return store.programs()
                 .pin(
-                        mode == PinMode.LEAVE ? content : ProgramPins.replace(content, uploaded),
-                        Programs.folders(file.parseAccepted(content)),
+                        mode == PinMode.LEAVE ? content : ProgramPins.replace(content, uploadPin),
+                        ProgramSnapshots.requiredFolders(desiredFile.parseAccepted(content)),
                         "services.yml",
                         mode,
-                        ProgramPins.read(file.text()).keySet());
+                        ProgramPins.read(desiredFile.validText()).keySet());
     }
 
     private Applied withPinFaults(Applied applied, PinnedText pinned) {
-        List<Fault> all = Stream.of(applied.faults(), pinned.faults().values(), unknownPartWarnings())
+        List<Fault> allFaults = Stream.of(applied.faults(), pinned.faults().values(), unknownPartWarnings())
                 .flatMap(Collection::stream)
                 .toList();
-        return Applied.anyError(all) ? new Applied(false, all) : applied.withFaults(all);
+        return Applied.containsError(allFaults) ? new Applied(false, allFaults) : applied.withFaults(allFaults);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class ProgramApply {
      * may differ from the real ones.
      */
     private List<Fault> unknownPartWarnings() {
-        List<String> names = workers.withUnknownParts();
+        List<String> names = workers.namesWithUnknownParts();
         return names.isEmpty()
                 ? List.of()
                 : List.of(new Fault(
@@ -108,8 +108,8 @@ public final class ProgramApply {
                         "services.yml",
                         1,
                         1,
-                        RolloutMessages.names(names) + (names.size() == 1 ? " runs " : " run ")
-                                + WorkerHolds.UNKNOWN_PART + ". A worker keeps it until a file changes that worker",
+                        RolloutMessages.formatNames(names) + (names.size() == 1 ? " runs " : " run ")
+                                + WorkerHolds.UNKNOWN_PART_TEXT + ". A worker keeps it until a file changes that worker",
                         "to give it its part of this file in any case: aionctl device release NAME"));
     }
 }

@@ -41,142 +41,142 @@ import org.slf4j.LoggerFactory;
  * time slots, and a trial: a dry run of the changed rules on logged kanban. A held worker gets no new part, for example
  * because an operator has asked for that.
  */
-final class RolloutOwner {
+final class RolloutCoordinator {
 
-    private static final Logger log = LoggerFactory.getLogger(RolloutOwner.class);
+    private static final Logger log = LoggerFactory.getLogger(RolloutCoordinator.class);
 
-    private final DesiredFile file;
+    private final DesiredFile desiredFile;
     private final FleetStore store;
     private final WorkerHolds holds;
-    private final boolean staged;
+    private final boolean isStaged;
     private final Clock clock;
     private final WorkerActivity activity;
-    private final StepWatch watch;
+    private final StepWatch stepWatch;
 
-    /** The file for which {@link #planned} and {@link #changes} were computed. */
-    private SplitFile split = SplitFile.invalid(List.of());
+    /** The file for which {@link #plannedState} and {@link #changesByWorker} were computed. */
+    private SplitFile plannedFile = SplitFile.invalid(List.of());
 
-    private @Nullable RolloutState planned;
+    private @Nullable RolloutState plannedState;
     private String revisionInEffect = "";
 
-    private Map<String, PartChanges.Entry> changes = Map.of();
+    private Map<String, PartChanges.WorkerChange> changesByWorker = Map.of();
 
     /**
      * Creates a coordinator.
      *
-     * @param step the minimum duration of a step; zero disables staged roll-outs
+     * @param minStepDuration the minimum duration of a step; zero disables staged roll-outs
      */
-    RolloutOwner(
-            DesiredFile file,
+    RolloutCoordinator(
+            DesiredFile desiredFile,
             FleetStore store,
             WorkerHolds holds,
-            LogTrials trials,
-            Duration step,
+            TrialStarter trials,
+            Duration minStepDuration,
             Clock clock,
-            LongSupplier nanos) {
-        this.file = file;
+            LongSupplier nanoClock) {
+        this.desiredFile = desiredFile;
         this.store = store;
         this.holds = holds;
-        staged = step.isPositive();
+        isStaged = minStepDuration.isPositive();
         this.clock = clock;
-        long slotNanos = Math.max(1, step.toNanos() / ActivityHistory.STEP_SLOTS);
-        activity = new WorkerActivity(slotNanos, nanos);
-        watch = new StepWatch(activity, trials, slotNanos, nanos);
+        long slotNanos = Math.max(1, minStepDuration.toNanos() / ActivityHistory.MIN_STEP_SLOTS);
+        activity = new WorkerActivity(slotNanos, nanoClock);
+        stepWatch = new StepWatch(activity, trials, slotNanos, nanoClock);
     }
 
     /** Processes the reports of the connected workers, and advances the roll-out. */
     void update(Map<String, WorkerReport> reports) {
-        activity.add(reports);
+        activity.recordReports(reports);
         replan();
-        if (watch.isDue()
-                && planned instanceof RolloutState state
+        if (stepWatch.isDue()
+                && plannedState instanceof RolloutState state
                 && state.rollout() instanceof Rollout rollout
                 && rollout.underEvaluation()) {
-            Rollout next = watch.evaluate(state, rollout, affected(), changes, clock.instant());
+            Rollout next = stepWatch.evaluate(state, rollout, affectedWorkers(), changesByWorker, clock.instant());
             if (!next.equals(rollout)) {
                 transition(state.with(next));
             }
         }
-        if (planned == null || !planned.active()) {
-            watch.cancelTrial();
+        if (plannedState == null || !plannedState.active()) {
+            stepWatch.cancelTrial();
         }
     }
 
     /** Returns the part that the worker should run now, or null while the master has no valid file. */
     @Nullable
-    DevicePart part(String worker) {
-        return isWaiting(worker) && changes.get(worker) instanceof PartChanges.Entry entry
-                ? entry.earlier()
-                : split.workerParts().get(worker);
+    DevicePart currentPart(String worker) {
+        return isWaiting(worker) && changesByWorker.get(worker) instanceof PartChanges.WorkerChange entry
+                ? entry.earlierPart()
+                : plannedFile.workerParts().get(worker);
     }
 
-    /** Returns the ID of the revision that {@link #part} comes from; may be empty. */
-    String revision(String worker) {
-        return planned != null && isWaiting(worker) ? planned.earlier().revision() : revisionInEffect;
+    /** Returns the ID of the revision that {@link #currentPart} comes from; may be empty. */
+    String currentRevision(String worker) {
+        return plannedState != null && isWaiting(worker) ? plannedState.earlier().revision() : revisionInEffect;
     }
 
     /** Returns the release and the part that the worker should run once the roll-out is over. */
-    WorkerHolds.Target target(String worker) {
-        return new WorkerHolds.Target(
-                planned == null ? "" : planned.inEffect().version(),
-                split.workerParts().get(worker) instanceof DevicePart part ? part.text() : "");
+    WorkerHolds.TargetPart finalTarget(String worker) {
+        return new WorkerHolds.TargetPart(
+                plannedState == null ? "" : plannedState.inEffect().version(),
+                plannedFile.workerParts().get(worker) instanceof DevicePart part ? part.text() : "");
     }
 
     /** Returns whether the roll-out has yet to reach this worker. */
     boolean isWaiting(String worker) {
-        return changes.containsKey(worker)
-                && planned instanceof RolloutState state
+        return changesByWorker.containsKey(worker)
+                && plannedState instanceof RolloutState state
                 && state.rollout() instanceof Rollout rollout
                 && rollout.active()
-                && !rollout.reaches(worker);
+                && !rollout.hasReached(worker);
     }
 
     RolloutView view() {
-        if (!(planned instanceof RolloutState state && state.rollout() instanceof Rollout rollout)) {
+        if (!(plannedState instanceof RolloutState state && state.rollout() instanceof Rollout rollout)) {
             return RolloutView.NONE;
         }
-        boolean running = rollout.state() == State.RUNNING;
+        boolean isRunning = rollout.state() == State.RUNNING;
         return RolloutView.of(
                 rollout,
-                affected(),
-                rollout.underEvaluation() ? watch.verdict() : rollout.verdict(),
+                affectedWorkers(),
+                rollout.underEvaluation() ? stepWatch.verdict() : rollout.verdict(),
                 state.target().revision(),
                 state.earlier().revision(),
-                running ? watch.timeLeft().toSeconds() : 0,
-                split.workerParts().keySet().stream().filter(this::isHeld).toList(),
-                running && watch.staysUntried(),
-                rollout.active() ? watch.trialVerdict().text() : "");
+                isRunning ? stepWatch.timeLeft().toSeconds() : 0,
+                plannedFile.workerParts().keySet().stream().filter(this::isHeld).toList(),
+                isRunning && stepWatch.isUntestedTooLong(),
+                rollout.active() ? stepWatch.trialVerdict().text() : "");
     }
 
     /** Pauses, resumes, promotes or undoes the roll-out for an operator. See {@link Workers#changeRollout}. */
-    void changeState(State requested) {
-        if (!(planned instanceof RolloutState state && state.rollout() instanceof Rollout rollout)) {
+    void changeState(State requestedState) {
+        if (!(plannedState instanceof RolloutState state && state.rollout() instanceof Rollout rollout)) {
             throw ProblemException.conflict(
                     "there is no roll-out; one begins when 'aionctl apply' changes a worker's part");
         }
-        Instant time = clock.instant();
-        StepVerdict verdict = watch.verdict();
+        Instant now = clock.instant();
+        StepVerdict verdict = stepWatch.verdict();
         if (rollout.active()) {
             transition(state.with(
-                    switch (requested) {
-                        case PROMOTED -> RolloutPlan.promote(rollout, affected(), verdict, time);
-                        case UNDONE -> rollout.ended(requested, verdict, "", time);
-                        default -> rollout.with(requested);
+                    switch (requestedState) {
+                        case PROMOTED -> RolloutPlan.promote(rollout, affectedWorkers(), verdict, now);
+                        case UNDONE -> rollout.ended(requestedState, verdict, "", now);
+                        default -> rollout.withState(requestedState);
                     }));
-        } else if (rollout.underEvaluation() && requested == State.PROMOTED) {
+        } else if (rollout.underEvaluation() && requestedState == State.PROMOTED) {
             // All steps are over, but the workers are still being evaluated. Promoting ends that evaluation.
-            transition(state.with(rollout.ended(rollout.state(), verdict, "", time)));
-        } else if (!rollout.rolledBack() || requested == State.PAUSED || requested == State.UNDONE) {
+            transition(state.with(rollout.ended(rollout.state(), verdict, "", now)));
+        } else if (!rollout.wasRolledBack() || requestedState == State.PAUSED || requestedState == State.UNDONE) {
             throw ProblemException.conflict(
-                    rollout.rolledBack()
+                    rollout.wasRolledBack()
                             ? "the roll-out was taken back already"
                             : "the roll-out is done; 'aionctl rollback' takes all devices back");
-        } else if (!file.inEffect().replacesTakenBack()) {
+        } else if (!desiredFile.inEffect().isSourceRolledBack()) {
             throw ProblemException.conflict("services.yml no longer holds the change; apply it again");
-        } else if (requested == State.PROMOTED) {
+        } else if (requestedState == State.PROMOTED) {
             // Overrule the rollback: all workers get the change.
-            transition(state.with(RolloutPlan.promote(rollout, List.of(), verdict, time)
-                    .ended(requested, rollout.verdict(), "", time)));
+            transition(state.with(RolloutPlan.promote(rollout, List.of(), verdict, now)
+                    .ended(requestedState, rollout.verdict(), "", now)));
         } else {
             // Forget the rollback, so that the change gets a new roll-out.
             transition(state.withoutRollout(state.earlier()));
@@ -187,8 +187,8 @@ final class RolloutOwner {
     private void replan() {
         RolloutState state;
         do {
-            state = store.rollouts().get();
-        } while (!tryPlan(state, file.inEffect()));
+            state = store.rolloutState().get();
+        } while (!tryPlan(state, desiredFile.inEffect()));
     }
 
     /**
@@ -197,78 +197,78 @@ final class RolloutOwner {
     private boolean tryPlan(@Nullable RolloutState state, FileInEffect inEffect) {
         // The identity check avoids comparing all parts on every report.
         @SuppressWarnings("ReferenceEquality")
-        boolean same = inEffect.split() == split && state == planned;
+        boolean isUnchanged = inEffect.split() == plannedFile && state == plannedState;
         // own() is empty while the master has no valid file.
-        if (same || inEffect.split().masterFile().isEmpty()) {
+        if (isUnchanged || inEffect.split().masterFile().isEmpty()) {
             return true;
         }
         Map<String, DevicePart> parts = inEffect.split().workerParts();
         if (state != null || !parts.isEmpty()) {
             Release release = new Release(ContentHash.of(inEffect.text()), inEffect.revision(), inEffect.text());
-            ReleasePlan plan = plan(release, parts);
+            ReleasePlan plan = createPlan(release, parts);
             RolloutState next = state == null
                     ? RolloutState.of(release)
-                    : plan.next(state, release, watch.verdict(), clock.instant());
-            if (!next.equals(state) && !store(state, next)) {
+                    : plan.nextState(state, release, stepWatch.verdict(), clock.instant());
+            if (!next.equals(state) && !storeTransition(state, next)) {
                 return false;
             }
-            planned = next;
-            changes = plan.changes(next);
+            plannedState = next;
+            changesByWorker = plan.changes(next);
         }
-        split = inEffect.split();
+        plannedFile = inEffect.split();
         revisionInEffect = inEffect.revision();
-        activity.retain(parts.keySet());
+        activity.retainOnly(parts.keySet());
         return true;
     }
 
     /** Creates a plan that splits each release only once, because splitting is slow for a hundred workers. */
-    private ReleasePlan plan(Release inEffect, Map<String, DevicePart> parts) {
+    private ReleasePlan createPlan(Release inEffect, Map<String, DevicePart> parts) {
         Map<String, Map<String, DevicePart>> byVersion = new HashMap<>(Map.of(inEffect.version(), parts));
         // Omit the workers that run the original AION, because roll-outs do not include them.
         return new ReleasePlan(
                 release -> byVersion.computeIfAbsent(
                         release.version(),
-                        _ -> file.parseAccepted(release.bytes()).workerParts()),
-                store.workerList().ofKind(false),
+                        _ -> desiredFile.parseAccepted(release.bytes()).workerParts()),
+                store.workerList().whereRunsOriginal(false),
                 activity.histories(),
-                staged);
+                isStaged);
     }
 
     private boolean isHeld(String worker) {
-        return holds.reason(worker, target(worker)).isPresent();
+        return holds.holdReason(worker, finalTarget(worker)).isPresent();
     }
 
     /**
      * Returns the workers whose part changes. The ledger of sent parts also stores which worker the operator wants to
      * go first.
      */
-    private List<AffectedWorker> affected() {
-        List<AffectedWorker> all = new ArrayList<>();
-        changes.forEach((name, entry) -> all.add(activity.affected(
+    private List<AffectedWorker> affectedWorkers() {
+        List<AffectedWorker> workers = new ArrayList<>();
+        changesByWorker.forEach((name, entry) -> workers.add(activity.describeAffected(
                 name, entry, isHeld(name), name.equals(holds.ledger().first()))));
-        return all;
+        return workers;
     }
 
     private void transition(RolloutState next) {
-        store(planned, next);
+        storeTransition(plannedState, next);
         replan();
     }
 
     /** Stores and logs a transition. Returns false if the stored state is no longer {@code from}. */
-    private boolean store(@Nullable RolloutState from, RolloutState next) {
-        if (!store.rollouts().replace(from, next)) {
+    private boolean storeTransition(@Nullable RolloutState from, RolloutState next) {
+        if (!store.rolloutState().replace(from, next)) {
             return false;
         }
         if (next.rollout() instanceof Rollout rollout
-                && !rollout.step().devices().isEmpty()) {
-            String summary = RolloutMessages.summary(rollout, affected());
+                && !rollout.currentStep().devices().isEmpty()) {
+            String summary = RolloutMessages.summary(rollout, affectedWorkers());
             if (rollout.state() == State.STOPPED) {
                 log.error(summary);
             } else {
                 log.info(summary);
             }
         } else {
-            watch.reset();
+            stepWatch.reset();
         }
         return true;
     }

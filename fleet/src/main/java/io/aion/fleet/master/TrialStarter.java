@@ -16,35 +16,35 @@ import tools.jackson.databind.json.JsonMapper;
  * rules.
  */
 @FunctionalInterface
-public interface LogTrials {
+public interface TrialStarter {
 
     /**
      * Starts a dry run over the 24 hours before {@code until}. Cancelling the future stops the dry run. On failure, the
      * cause's message gives the reason.
      *
-     * @param earlier the ID of the revision to compare with
+     * @param earlierRevision the ID of the revision to compare with
      */
-    Future<TrialResult> start(String worker, Release target, String earlier, Instant until);
+    Future<TrialResult> start(String worker, Release target, String earlierRevision, Instant until);
 
     /**
      * Returns an implementation that runs {@code aionctl try}. It skips user programs, because no operator has approved
      * their side effects.
      */
-    static LogTrials using(TrialRunner runner) {
-        return (worker, target, earlier, until) -> {
+    static TrialStarter using(TrialRunner runner) {
+        return (worker, target, earlierRevision, until) -> {
             List<String> options = List.of(
                     "--no-programs",
                     "--device=" + worker,
-                    "--against=" + earlier,
+                    "--against=" + earlierRevision,
                     "--since=" + until.minusSeconds(24 * 60 * 60),
                     "--until=" + until);
-            FutureTask<TrialResult> trial = new FutureTask<>(() -> result(runner, target, options));
+            FutureTask<TrialResult> trial = new FutureTask<>(() -> runTrial(runner, target, options));
             Thread.ofVirtual().name("rollout-trial").start(trial);
             return trial;
         };
     }
 
-    private static TrialResult result(TrialRunner runner, Release target, List<String> options)
+    private static TrialResult runTrial(TrialRunner runner, Release target, List<String> options)
             throws IOException, InterruptedException {
         if (runner.unavailableReason().orElse(null) instanceof String reason) {
             throw new IOException(reason);
