@@ -13,7 +13,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Replicator;
-import io.aion.replicator.ReplicatorProgress;
+import io.aion.replicator.ReplicatorMetrics;
 import io.aion.replicator.store.KanbanStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -59,7 +59,7 @@ final class ReplicationBenchmark {
                 Duration.ofSeconds(2),
                 Duration.ofMillis(100),
                 Duration.ofSeconds(10));
-        ReplicatorProgress progress = new ReplicatorProgress(new SimpleMeterRegistry());
+        ReplicatorMetrics progress = new ReplicatorMetrics(new SimpleMeterRegistry());
         try (Connection connection = factory.newConnection("replication");
                 Channel channel = connection.createChannel()) {
             channel.queueDelete(STREAM);
@@ -75,7 +75,7 @@ final class ReplicationBenchmark {
                             _ -> {},
                             Clock.systemUTC())) {
                 replicator.start();
-                BoundedWait.until(() -> progress.read() >= kanbanCount, TIMEOUT, kanbanCount + " kanban are in " + label);
+                BoundedWait.until(() -> progress.readCount() >= kanbanCount, TIMEOUT, kanbanCount + " kanban are in " + label);
                 store.flush();
                 double seconds = (System.nanoTime() - start) / 1e9;
                 System.out.printf("| %s | %,d | %d B | %.0f /s |%n", label, kanbanCount, kanbanBytes, kanbanCount / seconds);

@@ -82,7 +82,7 @@ final class TraceBenchmark {
                 "| %s | %,d | %.0f B | %.0f /s | %s (%d) | %s (%d) | %s |%n",
                 label,
                 flowCount * HOPS_PER_FLOW,
-                (double) logSize.bytes() / logSize.kanban(),
+                (double) logSize.bytes() / logSize.kanbanCount(),
                 writesPerSecond,
                 formatMillis(cold),
                 cold.getTotalCount(),

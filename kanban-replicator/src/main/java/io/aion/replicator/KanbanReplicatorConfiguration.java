@@ -11,8 +11,8 @@ import io.aion.replicator.query.KanbanLogController;
 import io.aion.replicator.retention.RetentionLimits;
 import io.aion.replicator.retention.RetentionTask;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.trace.Collector;
-import io.aion.replicator.trace.SpanExport;
+import io.aion.replicator.trace.OtlpCollector;
+import io.aion.replicator.trace.OtlpSpanExporter;
 import io.aion.replicator.trace.SpanSink;
 import io.aion.replicator.trend.TrendController;
 import io.aion.spring.AionMeter;
@@ -64,10 +64,10 @@ public class KanbanReplicatorConfiguration {
             Environment environment,
             MeterRegistry registry) {
         KanbanReplicatorProperties.Traces traces = properties.traces();
-        return Collector.of(environment::getProperty, aion.traces().endpoint(), aion.deviceName())
-                .<SpanSink>map(collector -> new SpanExport(
+        return OtlpCollector.of(environment::getProperty, aion.traces().endpoint(), aion.deviceName())
+                .<SpanSink>map(collector -> new OtlpSpanExporter(
                         collector,
-                        new SpanExport.Limits(traces.queue(), traces.batch(), traces.every(), traces.timeout()),
+                        new OtlpSpanExporter.Limits(traces.queue(), traces.batch(), traces.every(), traces.timeout()),
                         registry))
                 .orElse(SpanSink.NONE);
     }
@@ -94,7 +94,7 @@ public class KanbanReplicatorConfiguration {
                 Names.LOG_STREAM,
                 readers.createReader("kanban-replicator", settings),
                 store,
-                new ReplicatorProgress(registry),
+                new ReplicatorMetrics(registry),
                 spans::offer,
                 clock);
     }
@@ -102,15 +102,15 @@ public class KanbanReplicatorConfiguration {
     @Bean(initMethod = "start")
     RetentionTask kanbanSweeper(
             KanbanReplicatorProperties properties, KanbanStore store, Clock clock, MeterRegistry registry) {
-        KanbanReplicatorProperties.Retention kept = properties.retention();
-        RetentionTask sweeper = new RetentionTask(
+        KanbanReplicatorProperties.Retention retention = properties.retention();
+        RetentionTask task = new RetentionTask(
                 store,
                 new RetentionLimits(
-                        kept.maxAge(), kept.maxKanban(), kept.maxSize().toBytes()),
-                kept.every(),
+                        retention.maxAge(), retention.maxKanban(), retention.maxSize().toBytes()),
+                retention.every(),
                 clock);
-        AionMeter.REMOVED.counter(registry, sweeper, RetentionTask::removed);
-        return sweeper;
+        AionMeter.REMOVED.counter(registry, task, RetentionTask::removedCount);
+        return task;
     }
 
     @Bean

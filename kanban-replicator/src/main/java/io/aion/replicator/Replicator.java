@@ -36,18 +36,18 @@ public final class Replicator implements AutoCloseable {
      * How long kanban are buffered in memory before a flush. RabbitMQ does not sync its stream, so a power cut can lose
      * this buffer and the batch being read: up to 10 s in total.
      */
-    private static final Duration FLUSH_AFTER = Duration.ofMillis(9_500);
+    private static final Duration FLUSH_DELAY = Duration.ofMillis(9_500);
 
-    private final String stream;
+    private final String streamName;
     private final KanbanStore store;
-    private final ReplicatorProgress progress;
+    private final ReplicatorMetrics metrics;
     private final Consumer<List<LogEntry>> onStored;
     private final Clock clock;
     private final LogFollower follower;
     /** The time up to which the store has the log, from which the lag is computed. */
     private final StoreWatermark watermark;
     /** When the next flush is due, by {@link System#nanoTime}; null if nothing has been read since the last flush. */
-    private @Nullable Long flushAt;
+    private @Nullable Long flushDueNanos;
 
     /**
      * Creates the replicator.
@@ -56,19 +56,19 @@ public final class Replicator implements AutoCloseable {
      * @param onStored called with each batch once it is searchable; it must not block
      */
     public Replicator(
-            String stream,
+            String streamName,
             LogReader reader,
             KanbanStore store,
-            ReplicatorProgress progress,
+            ReplicatorMetrics metrics,
             Consumer<List<LogEntry>> onStored,
             Clock clock) {
         this.onStored = onStored;
-        this.stream = stream;
+        this.streamName = streamName;
         this.store = store;
-        this.progress = progress;
+        this.metrics = metrics;
         this.clock = clock;
         this.watermark = new StoreWatermark(Micros.now(clock));
-        progress.setLagSource(() -> Math.max(0, Micros.now(clock) - watermark.get()) / 1e6);
+        metrics.setLagSource(() -> Math.max(0, Micros.now(clock) - watermark.get()) / 1e6);
         this.follower = new LogFollower(reader, new StoreHandler(), clock);
     }
 
@@ -94,27 +94,27 @@ public final class Replicator implements AutoCloseable {
             try {
                 store.prepare();
                 flush();
-                LogPosition last = store.position(stream);
-                return last == null ? new LogStart.Oldest() : new LogStart.After(last, new LogStart.Oldest());
+                LogPosition storedPosition = store.position(streamName);
+                return storedPosition == null ? new LogStart.Oldest() : new LogStart.After(storedPosition, new LogStart.Oldest());
             } catch (DataAccessException e) {
                 throw storeFailure(e);
             }
         }
 
         @Override
-        public void onOpened(long missed) {
-            progress.recordMissed(missed);
+        public void onOpened(long missedEntries) {
+            metrics.recordMissed(missedEntries);
         }
 
         @Override
         public void handle(List<LogEntry> batch) throws IOException {
             try {
-                boolean full = write(batch);
-                store.position(stream, LogPosition.of(batch.getLast()));
-                if (flushAt == null) {
-                    flushAt = System.nanoTime() + FLUSH_AFTER.toNanos();
+                boolean isBufferFull = write(batch);
+                store.position(streamName, LogPosition.of(batch.getLast()));
+                if (flushDueNanos == null) {
+                    flushDueNanos = System.nanoTime() + FLUSH_DELAY.toNanos();
                 }
-                if (full || isFlushDue()) {
+                if (isBufferFull || isFlushDue()) {
                     flush();
                 }
             } catch (DataAccessException e) {
@@ -132,13 +132,13 @@ public final class Replicator implements AutoCloseable {
             } catch (DataAccessException e) {
                 throw storeFailure(e);
             }
-            watermark.idle(Micros.now(clock));
+            watermark.recordEmptyPoll(Micros.now(clock));
         }
 
         @Override
         public void onFailure() {
-            watermark.interrupted();
-            progress.recordRetry();
+            watermark.recordFailure();
+            metrics.recordRetry();
         }
 
         @Override
@@ -156,44 +156,44 @@ public final class Replicator implements AutoCloseable {
     }
 
     private boolean isFlushDue() {
-        return flushAt != null && System.nanoTime() - flushAt >= 0;
+        return flushDueNanos != null && System.nanoTime() - flushDueNanos >= 0;
     }
 
     private void flush() {
-        progress.recordFlush(store.flush());
-        flushAt = null;
+        metrics.recordFlush(store.flush());
+        flushDueNanos = null;
     }
 
     /** Adds a batch to the store's memory buffer. Returns whether the buffer is full and must be flushed now. */
     private boolean write(List<LogEntry> batch) {
         long now = Micros.now(clock);
         List<KanbanDocument> documents = new ArrayList<>(batch.size());
-        int bad = 0;
-        long newest = 0;
+        int unreadableCount = 0;
+        long newestMicros = 0;
 
         for (LogEntry entry : batch) {
             for (KanbanDocument document : KanbanDocument.of(entry, now)) {
-                if (!document.bad().isEmpty()) {
-                    bad++;
-                    warnAbout(entry).log("kanban {}: stored without its body: {}", entry.id(), document.bad());
+                if (!document.bodyError().isEmpty()) {
+                    unreadableCount++;
+                    warningFor(entry).log("kanban {}: stored without its body: {}", entry.id(), document.bodyError());
                 }
                 documents.add(document);
-                newest = Math.max(newest, document.at());
+                newestMicros = Math.max(newestMicros, document.at());
             }
         }
         if (documents.isEmpty()) {
             // The batch has only progress reports, which are not stored.
-            long sent = batch.getLast().sentMicros();
-            watermark.stored(sent > 0 ? sent : now, now);
+            long sentMicros = batch.getLast().sentMicros();
+            watermark.recordBatch(sentMicros > 0 ? sentMicros : now, now);
             return false;
         }
-        boolean full = store.write(documents);
-        progress.recordBatch(documents.size(), bad);
-        watermark.stored(newest, now);
-        return full;
+        boolean isBufferFull = store.write(documents);
+        metrics.recordBatch(documents.size(), unreadableCount);
+        watermark.recordBatch(newestMicros, now);
+        return isBufferFull;
     }
 
-    private static LoggingEventBuilder warnAbout(LogEntry entry) {
+    private static LoggingEventBuilder warningFor(LogEntry entry) {
         return KanbanLogLine.withIds(log.atWarn(), entry.id(), entry.properties().getCorrelationId());
     }
 

@@ -11,14 +11,14 @@ final class StoreWatermark {
      * The number of consecutive empty polls that mean that the end of the stream is reached. One is not enough, because
      * a poll of a busy RabbitMQ can be empty despite a backlog.
      */
-    private static final int IDLE_POLLS = 5;
+    private static final int EMPTY_POLLS_AT_END = 5;
 
     private volatile long watermark;
-    private int idlePolls;
-    private boolean atEnd;
+    private int emptyPolls;
+    private boolean isCaughtUp;
 
-    StoreWatermark(long start) {
-        watermark = start;
+    StoreWatermark(long startMicros) {
+        watermark = startMicros;
     }
 
     long get() {
@@ -26,29 +26,29 @@ final class StoreWatermark {
     }
 
     /** Records a stored batch with the send time of its newest kanban. */
-    void stored(long newest, long now) {
+    void recordBatch(long newestMicros, long nowMicros) {
         // If the reader has caught up, an old kanban (such as one from another device) does not mean that there is a
         // backlog. The watermark therefore does not move back.
-        if (!atEnd || newest > watermark) {
-            watermark = Math.min(newest, now);
+        if (!isCaughtUp || newestMicros > watermark) {
+            watermark = Math.min(newestMicros, nowMicros);
         }
         // If the reader had caught up, or the kanban is under a second old, one more empty poll shows the end of the
         // stream.
-        idlePolls = atEnd || now - newest < 1_000_000 ? IDLE_POLLS - 1 : 0;
-        atEnd = false;
+        emptyPolls = isCaughtUp || nowMicros - newestMicros < 1_000_000 ? EMPTY_POLLS_AT_END - 1 : 0;
+        isCaughtUp = false;
     }
 
     /** Records a poll that found nothing new. */
-    void idle(long now) {
-        atEnd = atEnd || ++idlePolls >= IDLE_POLLS;
-        if (atEnd) {
-            watermark = now;
+    void recordEmptyPoll(long nowMicros) {
+        isCaughtUp = isCaughtUp || ++emptyPolls >= EMPTY_POLLS_AT_END;
+        if (isCaughtUp) {
+            watermark = nowMicros;
         }
     }
 
     /** Records a failure of the stream or the store. */
-    void interrupted() {
-        atEnd = false;
-        idlePolls = 0;
+    void recordFailure() {
+        isCaughtUp = false;
+        emptyPolls = 0;
     }
 }

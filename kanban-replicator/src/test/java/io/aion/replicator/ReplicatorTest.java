@@ -7,7 +7,7 @@ import com.rabbitmq.client.AMQP;
 import io.aion.log.LogEntry;
 import io.aion.log.LogState;
 import io.aion.log.LogPosition;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.AionMeter;
 import io.aion.store.EmbeddedStore;
@@ -66,11 +66,11 @@ class ReplicatorTest {
 
     private static void awaitStored(Running running, int count) {
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(running.store().size().kanban()).isEqualTo(count));
+                .untilAsserted(() -> assertThat(running.store().size().kanbanCount()).isEqualTo(count));
     }
 
     private static void assertAll(Running running, int count) {
-        assertThat(running.store().find(Selection.ALL, 5_000).kanban())
+        assertThat(running.store().find(LogSelection.ALL, 5_000).kanban())
                 .extracting(StoredKanban::id)
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, count).mapToObj(i -> "k" + i).toList());
@@ -82,7 +82,7 @@ class ReplicatorTest {
         stream.publish(0, 1_200);
         try (Running running = start()) {
             awaitStored(running, 1_200);
-            assertThat(running.store().ofFlows(List.of("k300"), 10).kanban())
+            assertThat(running.store().findByFlows(List.of("k300"), 10).kanban())
                     .extracting(StoredKanban::id)
                     .containsExactlyInAnyOrder("k300", "k301", "k302");
         }
@@ -103,14 +103,14 @@ class ReplicatorTest {
         for (int from = 0; from < 148; from += 74) {
             stream.publish(withWrongSummary(Entries.batch("sensor", from, from + 74)));
             try (Running running = start()) {
-                await().atMost(LIMIT).until(() -> running.progress().read() >= 74);
+                await().atMost(LIMIT).until(() -> running.progress().readCount() >= 74);
                 running.replicator().close();
 
                 assertThat(running.count(AionMeter.WRITTEN)).isEqualTo(74);
                 assertThat(running.count(AionMeter.KNOWN)).isZero();
                 assertThat(running.count(AionMeter.BAD)).isEqualTo(2);
                 assertAll(running, from + 74);
-                assertThat(running.store().ofFlows(List.of("k" + from), 10).kanban())
+                assertThat(running.store().findByFlows(List.of("k" + from), 10).kanban())
                         .hasSize(1);
             }
         }
@@ -151,7 +151,7 @@ class ReplicatorTest {
             other.store().flush();
         }
         try (Running running = start()) {
-            await().atMost(LIMIT).until(() -> running.progress().read() == 300);
+            await().atMost(LIMIT).until(() -> running.progress().readCount() == 300);
             running.replicator().close();
             assertThat(running.count(AionMeter.KNOWN)).isEqualTo(300);
             assertThat(running.count(AionMeter.WRITTEN)).isZero();
@@ -186,9 +186,9 @@ class ReplicatorTest {
         try (Running running = start()) {
             awaitStored(running, 7);
             await().atMost(LIMIT).until(() -> running.count(AionMeter.BAD) == 3);
-            List<StoredKanban> all = running.store().find(Selection.ALL, 10).kanban();
+            List<StoredKanban> all = running.store().find(LogSelection.ALL, 10).kanban();
             assertThat(all)
-                    .filteredOn(kanban -> !kanban.bad().isEmpty())
+                    .filteredOn(kanban -> !kanban.bodyError().isEmpty())
                     .extracting(StoredKanban::id)
                     .containsExactlyInAnyOrder("bad", "deep", "large");
             assertThat(all).filteredOn(StoredKanban::foreign).hasSize(1);
@@ -254,9 +254,9 @@ class ReplicatorTest {
         stream.publish(10, 1_010, 1_000);
         await().atMost(LIMIT).until(() -> {
             try (Running running = Running.start(host.amqp(), Stores.newDatabase(embedded.url()))) {
-                await().atMost(LIMIT).until(() -> running.progress().read() > 0);
+                await().atMost(LIMIT).until(() -> running.progress().readCount() > 0);
                 return running.store()
-                        .byId(List.of("k10"), Selection.ALL)
+                        .findByIds(List.of("k10"), LogSelection.ALL)
                         .kanban()
                         .isEmpty();
             }
@@ -264,10 +264,10 @@ class ReplicatorTest {
         try (Running running = start()) {
             await().atMost(LIMIT)
                     .until(() -> !running.store()
-                            .byId(List.of("k1009"), Selection.ALL)
+                            .findByIds(List.of("k1009"), LogSelection.ALL)
                             .kanban()
                             .isEmpty());
-            long stored = running.store().size().kanban();
+            long stored = running.store().size().kanbanCount();
             assertThat(stored).isLessThan(1_010);
             // RabbitMQ uses a few offsets for itself.
             assertThat(running.count(AionMeter.MISSED)).isBetween(1_010 - stored, 1_010 - stored + 50);

@@ -12,7 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 
 /** A replicator that runs, with its store and figures. */
-record Running(Replicator replicator, KanbanStore store, ReplicatorProgress progress, MeterRegistry meters)
+record Running(Replicator replicator, KanbanStore store, ReplicatorMetrics progress, MeterRegistry meters)
         implements AutoCloseable {
 
     static Running start(String broker, String storeUrl) {
@@ -33,7 +33,7 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
                 Duration.ofMillis(500));
         KanbanStore store = Stores.open(storeUrl);
         MeterRegistry meters = new SimpleMeterRegistry();
-        ReplicatorProgress progress = new ReplicatorProgress(meters);
+        ReplicatorMetrics progress = new ReplicatorMetrics(meters);
         Replicator replicator = new Replicator(
                 Names.LOG_STREAM,
                 new LogReader(new BrokerAddress(broker), "replicator test", settings),

@@ -3,7 +3,7 @@ package io.aion.replicator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.testing.FreePorts;
 import io.aion.testing.OnMongoDb;
@@ -57,7 +57,7 @@ class StoreKillTest {
                 await().atMost(Duration.ofSeconds(120))
                         .ignoreExceptions()
                         .until(() ->
-                                running.store().find(Selection.ALL, 1).kanban().size() == 1);
+                                running.store().find(LogSelection.ALL, 1).kanban().size() == 1);
                 for (int kill = 1; kill <= KILLS; kill++) {
                     long end = System.nanoTime()
                             + Duration.ofMillis(500 + random.nextInt(1_000)).toNanos();
@@ -77,14 +77,14 @@ class StoreKillTest {
                         for (int i = from; i < Math.min(all, from + 1_000); i++) {
                             wanted.add("k" + i);
                         }
-                        running.store().byId(wanted, Selection.ALL).kanban().stream()
+                        running.store().findByIds(wanted, LogSelection.ALL).kanban().stream()
                                 .map(StoredKanban::id)
                                 .forEach(ids::add);
                     }
                     return ids.size() == all;
                 });
-                assertThat(running.store().size().kanban()).isEqualTo(all);
-                assertThat(running.store().find(Selection.ALL, 10).kanban()).hasSize(10);
+                assertThat(running.store().size().kanbanCount()).isEqualTo(all);
+                assertThat(running.store().find(LogSelection.ALL, 10).kanban()).hasSize(10);
             }
         } finally {
             store.destroyForcibly().waitFor();

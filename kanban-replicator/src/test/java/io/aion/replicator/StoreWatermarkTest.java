@@ -13,8 +13,8 @@ class StoreWatermarkTest {
 
     @Test
     void whileItCatchesUpItIsAsFarAsItsLastBatchAlsoInAGap() {
-        until.stored(NOW - 480 * SECOND, NOW);
-        until.idle(NOW + SECOND);
+        until.recordBatch(NOW - 480 * SECOND, NOW);
+        until.recordEmptyPoll(NOW + SECOND);
         assertThat(until.get()).isEqualTo(NOW - 480 * SECOND);
 
         quiet(NOW + 2 * SECOND);
@@ -24,25 +24,25 @@ class StoreWatermarkTest {
     @Test
     void oneLateKanbanIsNoBacklog() {
         quiet(NOW);
-        until.stored(NOW - 480 * SECOND, NOW);
+        until.recordBatch(NOW - 480 * SECOND, NOW);
         assertThat(until.get()).isEqualTo(NOW);
 
-        until.idle(NOW + SECOND);
+        until.recordEmptyPoll(NOW + SECOND);
         assertThat(until.get()).isEqualTo(NOW + SECOND);
     }
 
     @Test
     void afterAFailureItHasToReachTheEndAgain() {
         quiet(NOW);
-        until.interrupted();
-        until.idle(NOW + 60 * SECOND);
+        until.recordFailure();
+        until.recordEmptyPoll(NOW + 60 * SECOND);
 
         assertThat(until.get()).isEqualTo(NOW);
     }
 
     private void quiet(long now) {
         for (int look = 0; look < 5; look++) {
-            until.idle(now);
+            until.recordEmptyPoll(now);
         }
     }
 }

@@ -7,7 +7,7 @@ import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanResult;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.PageCursor;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.erase.LogCalls.Answer;
 import io.aion.spring.erase.LogCalls.Chosen;
@@ -53,10 +53,10 @@ public final class LogErasure {
     private static final long TIME_LIMIT_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** The cursor prefix of the second phase, which pages through the erased kanban: {@code later ID}. */
-    private static final String LATER = "later ";
+    private static final String SECOND_PHASE_PREFIX = "later ";
 
     /** The cursor prefix of the first phase, which searches for matches: {@code before TIME ID}. */
-    private static final String BEFORE = "before ";
+    private static final String FIRST_PHASE_PREFIX = "before ";
 
     private final KanbanStore store;
     private final Clock clock;
@@ -76,125 +76,125 @@ public final class LogErasure {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    Answer find(Question question) {
-        Answer answer = next(question);
+    Answer find(Question request) {
+        Answer page = nextPage(request);
         // The first response for a person also says how far back the log reaches.
-        return question.next().isEmpty() && question.wanted().person() != null
+        return request.next().isEmpty() && request.wanted().person() != null
                 ? new Answer(
-                        answer.kanban(),
-                        answer.next(),
-                        answer.more(),
+                        page.kanban(),
+                        page.next(),
+                        page.more(),
                         store.oldestTime().orElse(null))
-                : answer;
+                : page;
     }
 
-    private Answer next(Question question) {
-        Wanted wanted = question.wanted();
-        Person person = wanted.person();
-        boolean matching =
-                (wanted.span() != null || (person != null && !person.fields().isEmpty()))
-                        && !question.next().startsWith(LATER);
-        return matching
-                ? findMatches(wanted, parseCursor(question.next()))
-                : findLateArrivals(question.erasure(), question.next().replaceFirst("^" + LATER, ""));
+    private Answer nextPage(Question request) {
+        Wanted criteria = request.wanted();
+        Person person = criteria.person();
+        boolean isFirstPhase =
+                (criteria.span() != null || (person != null && !person.fields().isEmpty()))
+                        && !request.next().startsWith(SECOND_PHASE_PREFIX);
+        return isFirstPhase
+                ? findMatches(criteria, parseCursor(request.next()))
+                : findLateArrivals(request.erasure(), request.next().replaceFirst("^" + SECOND_PHASE_PREFIX, ""));
     }
 
     /**
      * Parses a cursor of the first phase. For any other text, such as the cursor of an earlier AION version, the search
      * starts at the newest kanban.
      */
-    private static PageCursor parseCursor(String next) {
-        String[] words = next.split(" ", 3);
-        return next.startsWith(BEFORE) ? new PageCursor(Long.parseLong(words[1]), words[2]) : PageCursor.NEWEST;
+    private static PageCursor parseCursor(String cursor) {
+        String[] words = cursor.split(" ", 3);
+        return cursor.startsWith(FIRST_PHASE_PREFIX) ? new PageCursor(Long.parseLong(words[1]), words[2]) : PageCursor.NEWEST;
     }
 
-    private Answer findMatches(Wanted wanted, PageCursor from) {
-        Span span = wanted.span();
-        Wanted.ItemMatcher matcher = wanted.includingFuture(clock.instant()).new ItemMatcher();
-        List<StoredKanban> found = new ArrayList<>();
+    private Answer findMatches(Wanted criteria, PageCursor from) {
+        Span span = criteria.span();
+        Wanted.ItemMatcher matcher = criteria.includingFuture(clock.instant()).new ItemMatcher();
+        List<StoredKanban> matches = new ArrayList<>();
         long bytes = 0;
-        long start = System.nanoTime();
-        PageCursor last = from;
-        boolean more = true;
-        while (more
-                && found.size() < MAX_MATCHES
+        long startNanos = System.nanoTime();
+        PageCursor cursor = from;
+        boolean hasMore = true;
+        while (hasMore
+                && matches.size() < MAX_MATCHES
                 && bytes < MAX_BYTES
-                && System.nanoTime() - start < TIME_LIMIT_NANOS) {
+                && System.nanoTime() - startNanos < TIME_LIMIT_NANOS) {
             // Filter here instead of in the store. The personal fields have no index, so a query would scan all kanban
             // before returning.
-            KanbanResult page = store.find(span == null ? Selection.ALL : selection(span), last, PAGE_SIZE);
+            KanbanResult page = store.find(span == null ? LogSelection.ALL : toSelection(span), cursor, PAGE_SIZE);
             for (StoredKanban kanban : page.kanban()) {
                 if (span != null
                         || matcher.matchesKanban(kanban.metadata(), kanban.service(), Micros.toInstant(kanban.at()))) {
-                    found.add(kanban);
+                    matches.add(kanban);
                     bytes += kanban.size();
                 }
-                last = PageCursor.of(kanban);
+                cursor = PageCursor.of(kanban);
             }
-            more = !page.complete();
+            hasMore = !page.isComplete();
         }
         // Descendants beyond the limit are found in the second phase.
         return new Answer(
-                items(withDescendants(found).kanban()), more ? BEFORE + last.at() + " " + last.id() : LATER, false);
+                toItems(withDescendants(matches).kanban()), hasMore ? FIRST_PHASE_PREFIX + cursor.at() + " " + cursor.id() : SECOND_PHASE_PREFIX, false);
     }
 
-    private static Selection selection(Span span) {
-        return Selection.ALL
+    private static LogSelection toSelection(Span span) {
+        return LogSelection.ALL
                 .ofServices(Set.of(span.service()))
-                .since(micros(span.from()))
-                .before(micros(span.to()));
+                .since(toMicros(span.from()))
+                .before(toMicros(span.to()));
     }
 
-    private static long micros(Instant time) {
+    private static long toMicros(Instant time) {
         return ChronoUnit.MICROS.between(Instant.EPOCH, time);
     }
 
     /** Finds new descendants of erased kanban, and erased kanban that have been stored again. */
-    private Answer findLateArrivals(String erasure, String after) {
-        List<Ref> refs = store.erased().page(erasure, after, PAGE_SIZE);
+    private Answer findLateArrivals(String erasureId, String afterId) {
+        List<Ref> refs = store.erasedKanban().findPage(erasureId, afterId, PAGE_SIZE);
         if (refs.isEmpty()) {
             return new Answer(List.of(), "", false);
         }
         Set<String> ids = refs.stream().map(Ref::id).collect(Collectors.toSet());
-        KanbanResult restored = store.byRef(refs);
-        KanbanResult children = children(ids, refs.stream().map(Ref::flow).collect(Collectors.toSet()));
-        KanbanResult all = withDescendants(Stream.concat(restored.kanban().stream(), children.kanban().stream())
+        KanbanResult storedAgain = store.findByRefs(refs);
+        KanbanResult children = findChildren(ids, refs.stream().map(Ref::flow).collect(Collectors.toSet()));
+        KanbanResult all = withDescendants(Stream.concat(storedAgain.kanban().stream(), children.kanban().stream())
                 .toList());
         return new Answer(
-                items(all.kanban()),
-                LATER + refs.getLast().id(),
-                !restored.complete() || !children.complete() || !all.complete());
+                toItems(all.kanban()),
+                SECOND_PHASE_PREFIX + refs.getLast().id(),
+                !storedAgain.isComplete() || !children.isComplete() || !all.isComplete());
     }
 
-    private KanbanResult withDescendants(List<StoredKanban> first) {
+    private KanbanResult withDescendants(List<StoredKanban> roots) {
         Map<String, StoredKanban> all = new LinkedHashMap<>();
-        first.forEach(kanban -> all.put(kanban.id(), kanban));
+        roots.forEach(kanban -> all.put(kanban.id(), kanban));
         List<StoredKanban> parents = List.copyOf(all.values());
-        boolean complete = true;
+        boolean isComplete = true;
         while (!parents.isEmpty() && all.size() < MAX_DESCENDANTS) {
-            KanbanResult children = children(
+            KanbanResult children = findChildren(
                     parents.stream().map(StoredKanban::id).collect(Collectors.toSet()),
                     parents.stream().map(StoredKanban::flow).collect(Collectors.toSet()));
-            complete &= children.complete();
+            isComplete &= children.isComplete();
             parents = children.kanban().stream()
                     .filter(child -> all.putIfAbsent(child.id(), child) == null)
                     .toList();
         }
-        return new KanbanResult(List.copyOf(all.values()), complete && parents.isEmpty());
+        return new KanbanResult(List.copyOf(all.values()), isComplete && parents.isEmpty());
     }
 
     /** Finds the children of the given kanban, both in their own flows and in other flows. */
-    private KanbanResult children(Set<String> ids, Set<String> flows) {
-        KanbanResult sameFlow = store.childrenOf(ids, flows, MAX_DESCENDANTS);
-        KanbanResult otherFlows = store.linkedTo(ids, MAX_DESCENDANTS);
+    private KanbanResult findChildren(Set<String> parentIds, Set<String> flows) {
+        KanbanResult sameFlow = store.findChildren(parentIds, flows, MAX_DESCENDANTS);
+        KanbanResult otherFlows = store.findLinkedTo(parentIds, MAX_DESCENDANTS);
         return new KanbanResult(
                 Stream.concat(sameFlow.kanban().stream(), otherFlows.kanban().stream())
                         .toList(),
-                sameFlow.complete() && otherFlows.complete());
+                sameFlow.isComplete() && otherFlows.isComplete());
     }
 
-    private static List<Item> items(Collection<StoredKanban> found) {
-        return found.stream()
+    private static List<Item> toItems(Collection<StoredKanban> matches) {
+        return matches.stream()
                 .map(kanban -> new Item(
                         kanban.id(),
                         kanban.flow(),
@@ -202,20 +202,20 @@ public final class LogErasure {
                         kanban.key(),
                         kanban.toDevice(),
                         // Without a dataPath, the files are in the sending instance's folder.
-                        kanban.dataPath().isEmpty() ? kanban.service() + "_" + kanban.number() : kanban.dataPath(),
+                        kanban.dataPath().isEmpty() ? kanban.service() + "_" + kanban.instanceNumber() : kanban.dataPath(),
                         kanban.fileList(),
-                        payloads(kanban)))
+                        payloadPaths(kanban)))
                 .toList();
     }
 
-    private static List<String> payloads(StoredKanban kanban) {
+    private static List<String> payloadPaths(StoredKanban kanban) {
         return Payloads.usable(Kanban.of(kanban.metadata())).values().stream()
                 .filter(payload -> payload.place() == io.aion.cache.Place.FILE)
-                .map(LogErasure::path)
+                .map(LogErasure::payloadPath)
                 .toList();
     }
 
-    private static String path(PayloadReference payload) {
+    private static String payloadPath(PayloadReference payload) {
         return "Data/" + payload.of() + "/payload/" + payload.key();
     }
 
@@ -227,12 +227,12 @@ public final class LogErasure {
      * @return the number of kanban removed
      * @throws DataAccessException if the store is unreachable
      */
-    long markErased(Chosen chosen) {
+    long markErased(Chosen request) {
         // Only stored kanban count as waiting for removal. A request from another device may list many kanban that this
         // device never stored.
-        Set<String> waiting = chosen.remove() ? Set.of() : store.storedIds(chosen.kanban());
-        store.erased().remember(chosen.erasure(), chosen.kanban(), waiting);
-        return chosen.remove() ? store.remove(chosen.kanban()) : 0;
+        Set<String> waitingIds = request.remove() ? Set.of() : store.storedIds(request.kanban());
+        store.erasedKanban().markErased(request.erasure(), request.kanban(), waitingIds);
+        return request.remove() ? store.remove(request.kanban()) : 0;
     }
 
     /**
@@ -240,13 +240,13 @@ public final class LogErasure {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    long removeOld(Span span) {
-        Selection old = selection(span);
-        long removed = 0;
-        for (long count = PAGE_SIZE; count == PAGE_SIZE; removed += count) {
-            count = store.removeOldest(old, PAGE_SIZE);
+    long removeSpan(Span span) {
+        LogSelection expired = toSelection(span);
+        long removedCount = 0;
+        for (long count = PAGE_SIZE; count == PAGE_SIZE; removedCount += count) {
+            count = store.removeOldest(expired, PAGE_SIZE);
         }
-        return removed;
+        return removedCount;
     }
 
     /**
@@ -254,7 +254,7 @@ public final class LogErasure {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    void forget(List<String> open) {
-        store.erased().retainOnly(open);
+    void deleteRecordsExcept(List<String> openErasureIds) {
+        store.erasedKanban().retainOnly(openErasureIds);
     }
 }

@@ -37,7 +37,7 @@ public final class LogErasureController {
     /** Returns the next kanban that an erasure covers. */
     @PostMapping(LogCalls.FIND_PATH)
     LogCalls.Answer find(@RequestBody LogCalls.Question question) {
-        return withStore(() -> erasure.find(question));
+        return callStore(() -> erasure.find(question));
     }
 
     /** Records kanban as erased and, if requested, removes them. */
@@ -46,26 +46,26 @@ public final class LogErasureController {
         if (chosen.kanban().size() > Wanted.MAX_IDS) {
             throw ProblemException.badRequest("give at most " + Wanted.MAX_IDS + " kanban at once");
         }
-        return withStore(() -> new Erased(erasure.markErased(chosen), ""));
+        return callStore(() -> new Erased(erasure.markErased(chosen), ""));
     }
 
     /** Removes kanban of a microservice that are too old. */
     @PostMapping(LogCalls.REMOVE_SPAN_PATH)
     Erased old(@RequestBody Span span) {
-        return withStore(() -> new Erased(erasure.removeOld(span), ""));
+        return callStore(() -> new Erased(erasure.removeSpan(span), ""));
     }
 
     /** Deletes the records of erased kanban, except those of the given open erasures. */
     @PostMapping(LogCalls.DELETE_MARKS_PATH)
     Erased forget(@RequestBody List<String> open) {
-        return withStore(() -> {
-            erasure.forget(open);
+        return callStore(() -> {
+            erasure.deleteRecordsExcept(open);
             return new Erased(0, "");
         });
     }
 
     /** Runs a call to the store, and turns its failures into status 503. */
-    private static <T> T withStore(Supplier<T> call) {
+    private static <T> T callStore(Supplier<T> call) {
         try {
             return call.get();
         } catch (LogConvertingException e) {

@@ -19,19 +19,19 @@ public final class FileLinks {
     /** A file of a kanban, with its name from {@code fileList} and its download link. */
     record KanbanFile(String name, String link) {}
 
-    List<KanbanFile> of(StoredKanban kanban) {
+    List<KanbanFile> filesOf(StoredKanban kanban) {
         return kanban.fileList().stream()
                 .limit(MAX_LINKS)
-                .map(name -> new KanbanFile(name, links.urlFor(path(kanban, name))))
+                .map(name -> new KanbanFile(name, links.urlFor(resolvePath(kanban, name))))
                 .toList();
     }
 
     /** Resolves a relative name against {@code dataPath}, or else against the instance's folder in {@code Data}. */
-    private static String path(StoredKanban kanban, String name) {
+    private static String resolvePath(StoredKanban kanban, String name) {
         if (name.startsWith("/")) {
             return name;
         }
-        String folder = kanban.dataPath().isEmpty() ? kanban.service() + "_" + kanban.number() : kanban.dataPath();
+        String folder = kanban.dataPath().isEmpty() ? kanban.service() + "_" + kanban.instanceNumber() : kanban.dataPath();
         return folder + "/" + name;
     }
 }

@@ -4,7 +4,7 @@ import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanResult;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.PageCursor;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.time.SteadyClock;
 import java.time.Clock;
@@ -46,20 +46,20 @@ public final class KanbanLog {
      */
     private static final long MAX_BYTES = 8 << 20;
 
-    private static final long NEAR_MICROS = Duration.ofMinutes(1).toNanos() / 1_000;
+    private static final long PARENT_SEARCH_MARGIN_MICROS = Duration.ofMinutes(1).toNanos() / 1_000;
 
     private final KanbanStore store;
     private final Clock clock;
-    private final SteadyClock steady;
+    private final SteadyClock monotonicClock;
 
     public KanbanLog(KanbanStore store, Clock clock) {
         this(store, clock, new SteadyClock(clock));
     }
 
-    KanbanLog(KanbanStore store, Clock clock, SteadyClock steady) {
+    KanbanLog(KanbanStore store, Clock clock, SteadyClock monotonicClock) {
         this.store = store;
         this.clock = clock;
-        this.steady = steady;
+        this.monotonicClock = monotonicClock;
     }
 
     /**
@@ -68,14 +68,14 @@ public final class KanbanLog {
      */
     KanbanView.Page find(Map<String, List<String>> parameters) {
         KanbanQuery query = KanbanQuery.of(parameters, clock.instant());
-        return query.match().isEmpty() ? page(query) : search(query);
+        return query.filter().isEmpty() ? page(query) : scan(query);
     }
 
     private KanbanView.Page page(KanbanQuery query) {
-        KanbanResult found = store.find(query.selection(), query.begin(), query.limit());
+        KanbanResult result = store.find(query.selection(), query.cursor(), query.limit());
         return page(
-                found.kanban(),
-                found.complete() ? null : PageCursor.of(found.kanban().getLast()));
+                result.kanban(),
+                result.isComplete() ? null : PageCursor.of(result.kanban().getLast()));
     }
 
     private KanbanView.Page page(List<StoredKanban> kanban, @Nullable PageCursor end) {
@@ -84,48 +84,48 @@ public final class KanbanLog {
     }
 
     /** Scans the log backwards until there are enough matches or the time is up. */
-    private KanbanView.Page search(KanbanQuery query) {
-        Match.Search match = query.match().new Search();
-        Instant deadline = steady.now().plus(TIME_LIMIT);
+    private KanbanView.Page scan(KanbanQuery query) {
+        KanbanFilter.CompiledFilter matcher = query.filter().new CompiledFilter();
+        Instant deadline = monotonicClock.now().plus(TIME_LIMIT);
         List<StoredKanban> matches = new ArrayList<>();
-        PageCursor end = query.begin();
+        PageCursor cursor = query.cursor();
         long bytes = 0;
         while (true) {
-            KanbanResult batch = store.find(query.selection(), end, PAGE_SIZE);
+            KanbanResult batch = store.find(query.selection(), cursor, PAGE_SIZE);
             for (StoredKanban kanban : batch.kanban()) {
-                if (match.matches(kanban)) {
+                if (matcher.matches(kanban)) {
                     if (matches.size() == query.limit()) {
-                        return page(matches, end);
+                        return page(matches, cursor);
                     }
                     matches.add(kanban);
                     bytes += kanban.size();
                 }
-                end = PageCursor.of(kanban);
+                cursor = PageCursor.of(kanban);
             }
-            if (batch.complete()) {
+            if (batch.isComplete()) {
                 return page(matches, null);
             }
-            if (bytes > MAX_BYTES || !steady.now().isBefore(deadline)) {
-                return page(matches, end);
+            if (bytes > MAX_BYTES || !monotonicClock.now().isBefore(deadline)) {
+                return page(matches, cursor);
             }
         }
     }
 
     /** Scans the log backwards until all kanban waiting for a microservice are found or the time is up. */
-    WaitingSearch.WaitingKanban waiting(String service, Map<String, List<String>> parameters) {
+    WaitingSearch.WaitingKanban findWaiting(String service, Map<String, List<String>> parameters) {
         WaitingQuery query = WaitingQuery.of(service, parameters, clock.instant());
         WaitingSearch search = new WaitingSearch(query);
-        Instant deadline = steady.now().plus(TIME_LIMIT);
-        PageCursor end = PageCursor.NEWEST;
+        Instant deadline = monotonicClock.now().plus(TIME_LIMIT);
+        PageCursor cursor = PageCursor.NEWEST;
         KanbanResult batch;
         do {
-            batch = store.find(query.selection(), end, PAGE_SIZE);
+            batch = store.find(query.selection(), cursor, PAGE_SIZE);
             for (StoredKanban kanban : batch.kanban()) {
                 search.add(kanban);
-                end = PageCursor.of(kanban);
+                cursor = PageCursor.of(kanban);
             }
-        } while (!search.isDone() && !batch.complete() && steady.now().isBefore(deadline));
-        return search.result(batch.complete(), id -> get(id, ""));
+        } while (!search.isDone() && !batch.isComplete() && monotonicClock.now().isBefore(deadline));
+        return search.result(batch.isComplete(), id -> get(id, ""));
     }
 
     /**
@@ -134,7 +134,7 @@ public final class KanbanLog {
      * @param flow its flow, which speeds up the search, or empty if unknown
      */
     Optional<StoredKanban> get(String id, String flow) {
-        return store.byId(List.of(id), Selection.ALL.ofFlow(flow)).kanban().stream()
+        return store.findByIds(List.of(id), LogSelection.ALL.ofFlow(flow)).kanban().stream()
                 .findFirst();
     }
 
@@ -146,50 +146,50 @@ public final class KanbanLog {
      */
     public Optional<Trace> trace(String flow) {
         TraceGraph graph = new TraceGraph();
-        Set<String> read = new HashSet<>();
-        Set<String> triedParents = new HashSet<>();
-        Set<String> wanted = Set.of(flow);
-        Set<String> triedIds = new HashSet<>();
-        boolean complete = true;
+        Set<String> loadedFlows = new HashSet<>();
+        Set<String> searchedParentIds = new HashSet<>();
+        Set<String> flowsToLoad = Set.of(flow);
+        Set<String> searchedIds = new HashSet<>();
+        boolean isComplete = true;
         // Each round loads some flows, and then finds the joined flows that are not loaded yet.
-        for (int round = 0; round < MAX_ROUNDS && !wanted.isEmpty(); round++) {
-            KanbanResult found = store.ofFlows(wanted, MAX_HOPS - Math.min(MAX_HOPS - 1, graph.size()));
-            complete &= found.complete();
+        for (int round = 0; round < MAX_ROUNDS && !flowsToLoad.isEmpty(); round++) {
+            KanbanResult found = store.findByFlows(flowsToLoad, MAX_HOPS - Math.min(MAX_HOPS - 1, graph.size()));
+            isComplete &= found.isComplete();
             graph.add(found.kanban());
-            read.addAll(wanted);
+            loadedFlows.addAll(flowsToLoad);
             if (graph.size() == 0) {
                 return Optional.empty();
             }
-            wanted = new HashSet<>();
-            for (StoredKanban linked : neighbours(graph, flow, triedParents, triedIds)) {
-                if (!read.contains(linked.flow())) {
-                    wanted.add(linked.flow());
+            flowsToLoad = new HashSet<>();
+            for (StoredKanban neighbour : findNeighbours(graph, flow, searchedParentIds, searchedIds)) {
+                if (!loadedFlows.contains(neighbour.flow())) {
+                    flowsToLoad.add(neighbour.flow());
                 }
             }
         }
-        return Optional.of(Trace.of(flow, graph, complete && wanted.isEmpty()));
+        return Optional.of(Trace.of(flow, graph, isComplete && flowsToLoad.isEmpty()));
     }
 
     /**
      * Returns the parents and children of the trace's kanban that are in other flows. The two sets collect the IDs that
      * have been searched, so that later calls skip them.
      */
-    private List<StoredKanban> neighbours(
-            TraceGraph graph, String flow, Set<String> triedParents, Set<String> triedIds) {
-        Set<String> parents = graph.unknownParents(flow);
-        parents.removeAll(triedParents);
-        triedParents.addAll(parents);
+    private List<StoredKanban> findNeighbours(
+            TraceGraph graph, String flow, Set<String> searchedParentIds, Set<String> searchedIds) {
+        Set<String> parentIds = graph.missingParentIds(flow);
+        parentIds.removeAll(searchedParentIds);
+        searchedParentIds.addAll(parentIds);
         Set<String> ids = new HashSet<>();
         graph.traceOf(flow).forEach(kanban -> ids.add(kanban.id()));
-        ids.removeAll(triedIds);
-        triedIds.addAll(ids);
+        ids.removeAll(searchedIds);
+        searchedIds.addAll(ids);
         List<StoredKanban> neighbours = new ArrayList<>();
-        if (!parents.isEmpty()) {
-            neighbours.addAll(store.byId(parents, parentRange(graph.traceOf(flow), parents))
+        if (!parentIds.isEmpty()) {
+            neighbours.addAll(store.findByIds(parentIds, parentRange(graph.traceOf(flow), parentIds))
                     .kanban());
         }
         if (!ids.isEmpty()) {
-            neighbours.addAll(store.linkedTo(ids, MAX_HOPS).kanban());
+            neighbours.addAll(store.findLinkedTo(ids, MAX_HOPS).kanban());
         }
         return neighbours;
     }
@@ -200,11 +200,11 @@ public final class KanbanLog {
      * is on another device. To keep such traces fast, first parents are searched only within a minute of the trace's
      * start.
      */
-    private static Selection parentRange(List<StoredKanban> trace, Set<String> missing) {
-        if (trace.stream().flatMap(kanban -> kanban.parents().stream().skip(1)).anyMatch(missing::contains)) {
-            return Selection.ALL;
+    private static LogSelection parentRange(List<StoredKanban> trace, Set<String> missingIds) {
+        if (trace.stream().flatMap(kanban -> kanban.parents().stream().skip(1)).anyMatch(missingIds::contains)) {
+            return LogSelection.ALL;
         }
-        long first = trace.stream().mapToLong(StoredKanban::at).min().orElse(0);
-        return Selection.ALL.since(first - NEAR_MICROS).before(first + NEAR_MICROS);
+        long startMicros = trace.stream().mapToLong(StoredKanban::at).min().orElse(0);
+        return LogSelection.ALL.since(startMicros - PARENT_SEARCH_MARGIN_MICROS).before(startMicros + PARENT_SEARCH_MARGIN_MICROS);
     }
 }

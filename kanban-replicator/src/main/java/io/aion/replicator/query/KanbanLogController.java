@@ -23,13 +23,13 @@ public final class KanbanLogController {
     private static final Logger log = LoggerFactory.getLogger(KanbanLogController.class);
     private static final int MAX_ID_LENGTH = 255;
 
-    private final KanbanLog kanban;
+    private final KanbanLog kanbanLog;
     private final FileLinks links;
-    private final Supplier<LogLag> lag;
+    private final Supplier<LogLag> lagSupplier;
 
-    public KanbanLogController(KanbanLog kanban, FileLinks links, Supplier<LogLag> lag) {
-        this.lag = lag;
-        this.kanban = kanban;
+    public KanbanLogController(KanbanLog kanbanLog, FileLinks links, Supplier<LogLag> lagSupplier) {
+        this.lagSupplier = lagSupplier;
+        this.kanbanLog = kanbanLog;
         this.links = links;
     }
 
@@ -39,20 +39,20 @@ public final class KanbanLogController {
             @QueryParameterNames({"flow", "service", "key", "text", "receipts", "next", "from", "to", "limit", "meta.PATH"})
                     @RequestParam
                     MultiValueMap<String, String> parameters) {
-        return withStore(() -> kanban.find(parameters));
+        return queryStore(() -> kanbanLog.find(parameters));
     }
 
     /** Returns whether query results are missing the newest kanban, and why. */
     @GetMapping("/api/kanban/lag")
     LogLag lag() {
-        return lag.get();
+        return lagSupplier.get();
     }
 
     /** Returns the kanban-replicator's facts for the health evaluation. */
     @GetMapping("/api/facts/kanban-replicator")
     HealthFacts.Log facts() {
-        LogLag now = lag.get();
-        return new HealthFacts.Log(now.seconds(), now.message());
+        LogLag currentLag = lagSupplier.get();
+        return new HealthFacts.Log(currentLag.seconds(), currentLag.message());
     }
 
     /** Returns the kanban that wait for a microservice, oldest first. */
@@ -61,16 +61,16 @@ public final class KanbanLogController {
             @PathVariable("service") String service,
             @QueryParameterNames({"count", "at", "number", "from", "elsewhere", "givenUp"}) @RequestParam
                     MultiValueMap<String, String> parameters) {
-        return withStore(() -> kanban.waiting(service, parameters));
+        return queryStore(() -> kanbanLog.findWaiting(service, parameters));
     }
 
     /** Returns one kanban with links to its files. Passing its {@code flow} speeds up the search for an old kanban. */
     @GetMapping("/api/kanban/{id}")
     KanbanView.Detail get(@PathVariable("id") String id, @RequestParam(name = "flow", defaultValue = "") String flow) {
-        return withStore(() -> kanban.get(id, flow))
-                .map(found -> new KanbanView.Detail(KanbanView.of(found), links.of(found)))
+        return queryStore(() -> kanbanLog.get(id, flow))
+                .map(found -> new KanbanView.Detail(KanbanView.of(found), links.filesOf(found)))
                 .orElseThrow(() ->
-                        missing("kanban " + id, "kanban " + id + " is not in the log, which keeps it only so long"));
+                        notFoundOrLagging("kanban " + id, "kanban " + id + " is not in the log, which keeps it only so long"));
     }
 
     /** Returns all kanban of a flow with the duration of each hop. */
@@ -79,8 +79,8 @@ public final class KanbanLogController {
         if (flow.length() > MAX_ID_LENGTH) {
             throw ProblemException.badRequest("a flow's id has at most " + MAX_ID_LENGTH + " characters");
         }
-        return withStore(() -> kanban.trace(flow))
-                .orElseThrow(() -> missing(
+        return queryStore(() -> kanbanLog.trace(flow))
+                .orElseThrow(() -> notFoundOrLagging(
                         "flow " + flow,
                         "no kanban of flow " + flow
                                 + " is in the log; it takes a moment to get there, and is kept only so long"));
@@ -90,15 +90,15 @@ public final class KanbanLogController {
      * Creates the exception for an item that was not found: status 404, or 503 while the log lags behind, because the
      * item may not be stored yet.
      */
-    private ProblemException missing(String what, String notFound) {
-        LogLag now = lag.get();
-        return now.behind()
-                ? ProblemException.unavailable(what + " may not be stored yet; " + now.message() + ". Ask again later")
-                : ProblemException.notFound(notFound);
+    private ProblemException notFoundOrLagging(String item, String notFoundMessage) {
+        LogLag currentLag = lagSupplier.get();
+        return currentLag.behind()
+                ? ProblemException.unavailable(item + " may not be stored yet; " + currentLag.message() + ". Ask again later")
+                : ProblemException.notFound(notFoundMessage);
     }
 
     /** Runs a query, and turns failures of the store into status 503. */
-    private static <T> T withStore(Supplier<T> query) {
+    private static <T> T queryStore(Supplier<T> query) {
         try {
             return query.get();
         } catch (LogConvertingException e) {

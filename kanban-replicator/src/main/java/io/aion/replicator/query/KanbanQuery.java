@@ -3,7 +3,7 @@ package io.aion.replicator.query;
 import io.aion.replicator.store.MetadataCondition;
 import io.aion.replicator.store.MetadataKeys;
 import io.aion.replicator.store.PageCursor;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.spring.ProblemException;
 import io.aion.spring.TimeParameter;
 import java.math.BigDecimal;
@@ -24,24 +24,24 @@ import org.jspecify.annotations.Nullable;
  * The parameters of {@code GET /api/kanban}. A kanban must meet all conditions.
  *
  * @param selection the conditions that the store evaluates
- * @param match the conditions without an index, which filter the store's results
- * @param begin the position at which the page starts
+ * @param filter the conditions without an index, which filter the store's results
+ * @param cursor the position at which the page starts
  * @param limit the maximum number of results
  */
-record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit) {
+record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor cursor, int limit) {
 
     static final int DEFAULT_LIMIT = 100;
     static final int MAX_LIMIT = 1_000;
 
-    private static final String META = "meta.";
+    private static final String METADATA_PREFIX = "meta.";
     /** How far another device's clock may be ahead. */
-    private static final Duration MAX_SKEW = Duration.ofHours(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
     private static final int MAX_VALUE_CHARS = 1_024;
     private static final int MAX_CONDITIONS = 16;
     /** The format of a cursor: the time in epoch microseconds, a hyphen, and the kanban's ID in hexadecimal. */
-    private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-((?:[0-9a-f]{2})*)");
-    private static final Set<String> KNOWN =
+    private static final Pattern CURSOR_PATTERN = Pattern.compile("(\\d{1,18})-((?:[0-9a-f]{2})*)");
+    private static final Set<String> PARAMETER_NAMES =
             Set.of("flow", "service", "key", "text", "from", "to", "limit", "next", "receipts");
 
     /**
@@ -50,10 +50,10 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
      * @throws ProblemException if one is unknown, repeated or invalid
      */
     static KanbanQuery of(Map<String, List<String>> parameters, Instant now) {
-        Selection selection = Selection.ALL;
+        LogSelection selection = LogSelection.ALL;
         String key = "";
         String text = "";
-        PageCursor begin = PageCursor.NEWEST;
+        PageCursor cursor = PageCursor.NEWEST;
         int limit = DEFAULT_LIMIT;
         @Nullable Instant from = null;
         @Nullable Instant to = null;
@@ -62,29 +62,29 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
         }
         for (Map.Entry<String, List<String>> parameter : parameters.entrySet()) {
             String name = parameter.getKey();
-            String value = single(name, parameter.getValue());
+            String value = singleValue(name, parameter.getValue());
             switch (name) {
-                case "flow" -> selection = selection.ofFlow(notEmpty(name, value));
-                case "service" -> selection = selection.ofServices(Set.of(notEmpty(name, value)));
-                case "key" -> key = notEmpty(name, value);
-                case "text" -> text = notEmpty(name, value);
-                case "receipts" -> selection = receipts(value, selection);
-                case "next" -> begin = parseCursor(value);
+                case "flow" -> selection = selection.ofFlow(requireNotEmpty(name, value));
+                case "service" -> selection = selection.ofServices(Set.of(requireNotEmpty(name, value)));
+                case "key" -> key = requireNotEmpty(name, value);
+                case "text" -> text = requireNotEmpty(name, value);
+                case "receipts" -> selection = applyReceiptsParameter(value, selection);
+                case "next" -> cursor = parseCursor(value);
                 case "from" -> from = TimeParameter.parseOrReject(name, value, now);
                 case "to" -> to = TimeParameter.parseOrReject(name, value, now);
-                case "limit" -> limit = limit(value);
-                default -> selection = selection.with(metadata(name, value));
+                case "limit" -> limit = parseLimit(value);
+                default -> selection = selection.with(parseMetadataCondition(name, value));
             }
         }
         if (to == null && !parameters.containsKey("flow")) {
             // Exclude kanban with future times, because they would fill the first page and hide the current kanban. A
             // single flow is small enough to show in full.
-            selection = selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, now.plus(MAX_SKEW)));
+            selection = selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, now.plus(MAX_CLOCK_SKEW)));
         }
-        return new KanbanQuery(within(selection, from, to), new Match(text, key), begin, limit);
+        return new KanbanQuery(withTimeRange(selection, from, to), new KanbanFilter(text, key), cursor, limit);
     }
 
-    private static String single(String name, List<String> values) {
+    private static String singleValue(String name, List<String> values) {
         if (values.size() != 1) {
             throw ProblemException.badRequest(name + " is given " + values.size() + " times; give it once");
         }
@@ -94,7 +94,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
         return values.getFirst();
     }
 
-    private static String notEmpty(String name, String value) {
+    private static String requireNotEmpty(String name, String value) {
         if (value.isEmpty()) {
             throw ProblemException.badRequest(name + " is empty; give a value or leave it out");
         }
@@ -102,7 +102,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
     }
 
     /** Applies the parameter {@code receipts}. A receipt is a log entry for a kanban whose handler sent no output. */
-    private static Selection receipts(String value, Selection selection) {
+    private static LogSelection applyReceiptsParameter(String value, LogSelection selection) {
         return switch (value) {
             case "true" -> selection;
             case "false" -> selection.withoutReceipts();
@@ -110,7 +110,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
         };
     }
 
-    private static int limit(String value) {
+    private static int parseLimit(String value) {
         try {
             int limit = Integer.parseInt(value);
             if (limit >= 1 && limit <= MAX_LIMIT) {
@@ -123,13 +123,13 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
     }
 
     private static PageCursor parseCursor(String value) {
-        Matcher cursor = CURSOR.matcher(value);
-        if (!cursor.matches()) {
+        Matcher matcher = CURSOR_PATTERN.matcher(value);
+        if (!matcher.matches()) {
             throw ProblemException.badRequest("next must be what the page before gave as next, not \"" + value + "\"");
         }
         return new PageCursor(
-                Long.parseLong(cursor.group(1)),
-                new String(HexFormat.of().parseHex(cursor.group(2)), StandardCharsets.UTF_8));
+                Long.parseLong(matcher.group(1)),
+                new String(HexFormat.of().parseHex(matcher.group(2)), StandardCharsets.UTF_8));
     }
 
     /** Formats a cursor for the parameter {@code next}. It needs no URL encoding. */
@@ -137,21 +137,21 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
         return cursor.at() + "-" + HexFormat.of().formatHex(cursor.id().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Selection within(Selection selection, @Nullable Instant from, @Nullable Instant to) {
+    private static LogSelection withTimeRange(LogSelection selection, @Nullable Instant from, @Nullable Instant to) {
         if (from != null && to != null && !from.isBefore(to)) {
             throw ProblemException.badRequest("from must be before to");
         }
-        Selection since = from == null ? selection : selection.since(ChronoUnit.MICROS.between(Instant.EPOCH, from));
-        return to == null ? since : since.before(ChronoUnit.MICROS.between(Instant.EPOCH, to));
+        LogSelection withStart = from == null ? selection : selection.since(ChronoUnit.MICROS.between(Instant.EPOCH, from));
+        return to == null ? withStart : withStart.before(ChronoUnit.MICROS.between(Instant.EPOCH, to));
     }
 
-    private static MetadataCondition metadata(String name, String value) {
-        if (!name.startsWith(META) || name.length() == META.length()) {
+    private static MetadataCondition parseMetadataCondition(String name, String value) {
+        if (!name.startsWith(METADATA_PREFIX) || name.length() == METADATA_PREFIX.length()) {
             throw ProblemException.badRequest("there is no condition \"" + name + "\"; there are "
-                    + String.join(", ", KNOWN.stream().sorted().toList())
+                    + String.join(", ", PARAMETER_NAMES.stream().sorted().toList())
                     + " and meta.<path>, for instance meta.load=1");
         }
-        return new MetadataCondition(MetadataKeys.path(name.substring(META.length())), possibleValues(value));
+        return new MetadataCondition(MetadataKeys.toFieldPath(name.substring(METADATA_PREFIX.length())), possibleValues(value));
     }
 
     /**
@@ -166,7 +166,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
             case "true", "false" -> List.of(value, Boolean.valueOf(value));
             case "null" -> Arrays.asList(value, null);
             default -> {
-                Object number = number(value);
+                Object number = parseNumber(value);
                 yield number == null ? List.of(value) : List.of(value, number);
             }
         };
@@ -176,7 +176,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
      * Parses a number as a long if that is exact, and otherwise as a double. Returns null if the text is not a number
      * or is longer than 25 characters.
      */
-    private static @Nullable Object number(String value) {
+    private static @Nullable Object parseNumber(String value) {
         if (value.length() > 25) {
             return null;
         }

@@ -62,11 +62,11 @@ record KanbanView(
             @Nullable String reached,
             @Nullable String oldest) {
 
-        static Page of(List<StoredKanban> kanban, @Nullable PageCursor end, long oldest) {
+        static Page of(List<StoredKanban> kanban, @Nullable PageCursor nextCursor, long oldestMicros) {
             List<KanbanView> views = kanban.stream().map(KanbanView::of).toList();
-            return end == null
-                    ? new Page(views, true, null, null, Times.text(oldest))
-                    : new Page(views, false, KanbanQuery.formatCursor(end), Times.text(end.at()), Times.text(oldest));
+            return nextCursor == null
+                    ? new Page(views, true, null, null, LogTimes.format(oldestMicros))
+                    : new Page(views, false, KanbanQuery.formatCursor(nextCursor), LogTimes.format(nextCursor.at()), LogTimes.format(oldestMicros));
         }
     }
 
@@ -83,12 +83,12 @@ record KanbanView(
                 kanban.flow(),
                 kanban.parents(),
                 kanban.service(),
-                kanban.number(),
+                kanban.instanceNumber(),
                 kanban.key(),
-                Times.text(kanban.at()),
-                Times.text(kanban.sent()),
-                Times.text(kanban.entered()),
-                Times.text(kanban.left()),
+                LogTimes.format(kanban.at()),
+                LogTimes.format(kanban.sent()),
+                LogTimes.format(kanban.entered()),
+                LogTimes.format(kanban.left()),
                 kanban.device(),
                 kanban.toDevice(),
                 kanban.toService(),
@@ -100,6 +100,6 @@ record KanbanView(
                 kanban.metadata(),
                 kanban.size(),
                 kanban.foreign(),
-                kanban.bad());
+                kanban.bodyError());
     }
 }

@@ -14,7 +14,7 @@ import java.time.Instant;
 public record LogLag(boolean behind, long seconds, Instant storedUntil, String message) {
 
     /** The largest normal lag. A batch takes a quarter of a second, or a few seconds on a busy machine. */
-    private static final Duration MAX_NORMAL = Duration.ofSeconds(10);
+    private static final Duration MAX_NORMAL_LAG = Duration.ofSeconds(10);
 
     /**
      * Computes the lag.
@@ -24,12 +24,12 @@ public record LogLag(boolean behind, long seconds, Instant storedUntil, String m
     public static LogLag of(Instant storedUntil, Instant now, String error) {
         Duration lag = Duration.between(storedUntil, now);
         long seconds = Math.max(0, lag.toSeconds());
-        if (lag.compareTo(MAX_NORMAL) <= 0) {
+        if (lag.compareTo(MAX_NORMAL_LAG) <= 0) {
             return new LogLag(false, seconds, storedUntil, "");
         }
         // Show seconds below 2 minutes, minutes below 2 hours, and otherwise hours.
-        String span = seconds < 120 ? seconds + " s" : seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
-        String why = error.isEmpty() ? "newer kanban wait in RabbitMQ until they are stored" : error;
-        return new LogLag(true, seconds, storedUntil, "the log is " + span + " behind: " + why);
+        String lagText = seconds < 120 ? seconds + " s" : seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
+        String reason = error.isEmpty() ? "newer kanban wait in RabbitMQ until they are stored" : error;
+        return new LogLag(true, seconds, storedUntil, "the log is " + lagText + " behind: " + reason);
     }
 }

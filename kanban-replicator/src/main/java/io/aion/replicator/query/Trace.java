@@ -50,20 +50,20 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
     static Trace of(String flow, TraceGraph graph, boolean complete) {
         return new Trace(
                 flow,
-                graph.traceOf(flow).stream().map(kanban -> hop(kanban, graph)).toList(),
+                graph.traceOf(flow).stream().map(kanban -> toHop(kanban, graph)).toList(),
                 complete);
     }
 
-    private static Hop hop(StoredKanban kanban, TraceGraph graph) {
-        long parentSent = 0;
-        for (String id : kanban.parents()) {
-            StoredKanban parent = graph.get(id);
+    private static Hop toHop(StoredKanban kanban, TraceGraph graph) {
+        long lastParentSentMicros = 0;
+        for (String parentId : kanban.parents()) {
+            StoredKanban parent = graph.get(parentId);
             if (parent != null) {
-                parentSent = Math.max(parentSent, parent.sent());
+                lastParentSentMicros = Math.max(lastParentSentMicros, parent.sent());
             }
-            for (StoredKanban sibling : graph.childrenOf(id)) {
+            for (StoredKanban sibling : graph.childrenOf(parentId)) {
                 if (isResendFor(sibling, kanban)) {
-                    parentSent = Math.max(parentSent, sibling.sent());
+                    lastParentSentMicros = Math.max(lastParentSentMicros, sibling.sent());
                 }
             }
         }
@@ -72,15 +72,15 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
                 kanban.flow(),
                 kanban.parents(),
                 kanban.service(),
-                kanban.number(),
+                kanban.instanceNumber(),
                 kanban.key(),
                 kanban.toDevice(),
                 kanban.toService(),
-                Times.text(kanban.sent() == 0 ? kanban.at() : kanban.sent()),
-                Times.text(kanban.entered()),
-                Times.text(kanban.left()),
-                Times.millis(parentSent, kanban.entered()),
-                Times.millis(kanban.entered(), kanban.left()),
+                LogTimes.format(kanban.sent() == 0 ? kanban.at() : kanban.sent()),
+                LogTimes.format(kanban.entered()),
+                LogTimes.format(kanban.left()),
+                LogTimes.millisBetween(lastParentSentMicros, kanban.entered()),
+                LogTimes.millisBetween(kanban.entered(), kanban.left()),
                 kanban.metadata(),
                 kanban.fileList().size());
     }
@@ -89,12 +89,12 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
      * Returns whether a log entry records that an operator resent a parent of {@code kanban} to the microservice that
      * then produced {@code kanban}.
      */
-    private static boolean isResendFor(StoredKanban record, StoredKanban kanban) {
-        if (!ManualAction.isRecord(record.service(), record.parents()) || record.sent() > kanban.entered()) {
+    private static boolean isResendFor(StoredKanban entry, StoredKanban kanban) {
+        if (!ManualAction.isRecord(entry.service(), entry.parents()) || entry.sent() > kanban.entered()) {
             return false;
         }
-        ManualAction manual = ManualAction.read(record.key(), record.metadata());
-        String to = manual.instance().service();
-        return manual.action().equals(ManualAction.SENT_AGAIN) && (to.isEmpty() || to.equals(kanban.service()));
+        ManualAction manualAction = ManualAction.read(entry.key(), entry.metadata());
+        String receiver = manualAction.instance().service();
+        return manualAction.action().equals(ManualAction.SENT_AGAIN) && (receiver.isEmpty() || receiver.equals(kanban.service()));
     }
 }

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class TraceGraph {
 
     private final Map<String, StoredKanban> byId = new HashMap<>();
-    private final Map<String, List<String>> children = new HashMap<>();
+    private final Map<String, List<String>> childIdsByParentId = new HashMap<>();
 
-    void add(Iterable<StoredKanban> kanban) {
-        for (StoredKanban one : kanban) {
-            if (byId.putIfAbsent(one.id(), one) == null) {
-                one.parents()
-                        .forEach(parent -> children.computeIfAbsent(parent, id -> new ArrayList<>())
-                                .add(one.id()));
+    void add(Iterable<StoredKanban> batch) {
+        for (StoredKanban kanban : batch) {
+            if (byId.putIfAbsent(kanban.id(), kanban) == null) {
+                kanban.parents()
+                        .forEach(parent -> childIdsByParentId.computeIfAbsent(parent, id -> new ArrayList<>())
+                                .add(kanban.id()));
             }
         }
     }
@@ -40,41 +40,41 @@ final class TraceGraph {
 
     /** Returns the kanban that have the given one as a parent. */
     List<StoredKanban> childrenOf(String id) {
-        return children.getOrDefault(id, List.of()).stream().map(byId::get).toList();
+        return childIdsByParentId.getOrDefault(id, List.of()).stream().map(byId::get).toList();
     }
 
     /** Returns the IDs that the trace's kanban name as parents, but that are not in this graph yet. */
-    Set<String> unknownParents(String flow) {
-        Set<String> unknown = new HashSet<>();
-        traceOf(flow).forEach(kanban -> unknown.addAll(kanban.parents()));
-        unknown.removeAll(byId.keySet());
-        return unknown;
+    Set<String> missingParentIds(String flow) {
+        Set<String> missingIds = new HashSet<>();
+        traceOf(flow).forEach(kanban -> missingIds.addAll(kanban.parents()));
+        missingIds.removeAll(byId.keySet());
+        return missingIds;
     }
 
     /** Returns the trace from the kanban added so far, in chronological order. */
     List<StoredKanban> traceOf(String flow) {
-        Set<String> own = new HashSet<>();
-        byId.values().stream().filter(kanban -> kanban.flow().equals(flow)).forEach(kanban -> own.add(kanban.id()));
-        Set<String> all = new HashSet<>(own);
-        addReachable(own, all, id -> {
+        Set<String> flowMemberIds = new HashSet<>();
+        byId.values().stream().filter(kanban -> kanban.flow().equals(flow)).forEach(kanban -> flowMemberIds.add(kanban.id()));
+        Set<String> traceIds = new HashSet<>(flowMemberIds);
+        addReachable(flowMemberIds, traceIds, id -> {
             StoredKanban kanban = byId.get(id);
             return kanban == null ? List.of() : kanban.parents();
         });
-        addReachable(own, all, id -> children.getOrDefault(id, List.of()));
+        addReachable(flowMemberIds, traceIds, id -> childIdsByParentId.getOrDefault(id, List.of()));
         return byId.values().stream()
-                .filter(kanban -> all.contains(kanban.id()))
+                .filter(kanban -> traceIds.contains(kanban.id()))
                 .sorted(Comparator.comparingLong(StoredKanban::at).thenComparing(StoredKanban::id))
                 .toList();
     }
 
-    private static void addReachable(Set<String> from, Set<String> into, Function<String, List<String>> neighbours) {
-        Deque<String> open = new ArrayDeque<>(from);
-        Set<String> seen = new HashSet<>(from);
-        while (!open.isEmpty()) {
-            for (String next : neighbours.apply(open.pop())) {
-                if (seen.add(next)) {
-                    open.push(next);
-                    into.add(next);
+    private static void addReachable(Set<String> startIds, Set<String> result, Function<String, List<String>> neighbours) {
+        Deque<String> stack = new ArrayDeque<>(startIds);
+        Set<String> visited = new HashSet<>(startIds);
+        while (!stack.isEmpty()) {
+            for (String next : neighbours.apply(stack.pop())) {
+                if (visited.add(next)) {
+                    stack.push(next);
+                    result.add(next);
                 }
             }
         }

@@ -2,7 +2,7 @@ package io.aion.replicator.query;
 
 import io.aion.kanban.Kanban;
 import io.aion.messaging.message.ManualAction;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.ProblemException;
 import io.aion.spring.TimeParameter;
@@ -19,22 +19,22 @@ import java.util.stream.Collectors;
  * kanban-replicator knows neither the queues nor services.yml.
  *
  * @param count the number of kanban in the service's queues
- * @param at when the kanban were counted, in epoch microseconds
- * @param numbers the numbers of the instances whose queues were not empty
- * @param from the routes (entries of {@code nextService}) that lead to the service, each as {@code sender/key}
- * @param elsewhere the routes of the same senders that lead to other services. A kanban with such a key does not take
+ * @param countedAtMicros when the kanban were counted, in epoch microseconds
+ * @param instanceNumbers the numbers of the instances whose queues were not empty
+ * @param incomingRoutes the routes (entries of {@code nextService}) that lead to the service, each as {@code sender/key}
+ * @param otherRoutes the routes of the same senders that lead to other services. A kanban with such a key does not take
  *     the {@code default} route
- * @param givenUp the ID of the last kanban that each instance moved to the dead-letter queue. The log does not show
+ * @param deadLetterIds the ID of the last kanban that each instance moved to the dead-letter queue. The log does not show
  *     that these kanban left the input queue
  */
 record WaitingQuery(
         String service,
         int count,
-        long at,
-        Set<String> numbers,
-        Set<String> from,
-        Set<String> elsewhere,
-        Set<String> givenUp) {
+        long countedAtMicros,
+        Set<String> instanceNumbers,
+        Set<String> incomingRoutes,
+        Set<String> otherRoutes,
+        Set<String> deadLetterIds) {
 
     /**
      * Parses the request parameters.
@@ -46,12 +46,12 @@ record WaitingQuery(
         if (!count.matches("\\d{1,9}")) {
             throw ProblemException.badRequest("count must be the number of kanban that wait, as GET /api/board has it");
         }
-        String at = String.join(",", parameters.getOrDefault("at", List.of(now.toString())));
-        Instant time = TimeParameter.parseOrReject("at", at, now);
+        String timeText = String.join(",", parameters.getOrDefault("at", List.of(now.toString())));
+        Instant countedAt = TimeParameter.parseOrReject("at", timeText, now);
         return new WaitingQuery(
                 service,
                 Integer.parseInt(count),
-                ChronoUnit.MICROS.between(Instant.EPOCH, time),
+                ChronoUnit.MICROS.between(Instant.EPOCH, countedAt),
                 Set.copyOf(parameters.getOrDefault("number", List.of("1"))),
                 Set.copyOf(parameters.getOrDefault("from", List.of())),
                 Set.copyOf(parameters.getOrDefault("elsewhere", List.of())),
@@ -62,18 +62,18 @@ record WaitingQuery(
      * Returns the part of the log to scan: the entries of the senders, of the service itself, and of manual actions.
      * Without a local sender it is the whole log, since other devices may send under any name.
      */
-    Selection selection() {
-        if (from.isEmpty()) {
-            return Selection.ALL;
+    LogSelection selection() {
+        if (incomingRoutes.isEmpty()) {
+            return LogSelection.ALL;
         }
         Set<String> services =
-                from.stream().map(entry -> entry.split("/", 2)[0]).collect(Collectors.toCollection(HashSet::new));
+                incomingRoutes.stream().map(route -> route.split("/", 2)[0]).collect(Collectors.toCollection(HashSet::new));
         services.addAll(List.of(service, ManualAction.SERVICE));
-        return Selection.ALL.ofServices(services);
+        return LogSelection.ALL.ofServices(services);
     }
 
     /** Returns whether the kanban was sent to the microservice. */
-    boolean receives(StoredKanban kanban) {
+    boolean isAddressedToService(StoredKanban kanban) {
         if (!kanban.toService().isEmpty()) {
             return kanban.toService().equals(service);
         }
@@ -82,8 +82,8 @@ record WaitingQuery(
         if (kanban.key().isEmpty() || !kanban.toDevice().isEmpty()) {
             return false;
         }
-        String entry = kanban.service() + "/" + kanban.key();
-        return from.contains(entry)
-                || (from.contains(kanban.service() + "/" + Kanban.DEFAULT_KEY) && !elsewhere.contains(entry));
+        String route = kanban.service() + "/" + kanban.key();
+        return incomingRoutes.contains(route)
+                || (incomingRoutes.contains(kanban.service() + "/" + Kanban.DEFAULT_KEY) && !otherRoutes.contains(route));
     }
 }

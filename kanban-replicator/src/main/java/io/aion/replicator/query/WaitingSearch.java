@@ -34,11 +34,11 @@ final class WaitingSearch {
 
     private static final long MAX_LISTED_BYTES = 4 << 20;
     /** The number of recent kanban from which the processing time is estimated. */
-    private static final int WORK_SAMPLES = 21;
+    private static final int PROCESSING_TIME_SAMPLES = 21;
 
-    private static final long SECOND = 1_000_000;
+    private static final long SECOND_MICROS = 1_000_000;
     /** The maximum age of a count from RabbitMQ's management API. */
-    private static final long COUNT_AGE = 5 * SECOND;
+    private static final long MAX_COUNT_AGE_MICROS = 5 * SECOND_MICROS;
 
     /**
      * The kanban that wait for a microservice.
@@ -65,28 +65,28 @@ final class WaitingSearch {
      */
     record Queued(KanbanView kanban, @Nullable String since) {}
 
-    private record Listing(List<StoredKanban> oldest, int behind, int arrivals) {}
+    private record QueueSnapshot(List<StoredKanban> listed, int unlistedCount, int arrivalCount) {}
 
     /** The instance that handled a kanban, and the time at which it did so. */
-    private record Handling(int number, long at) {}
+    private record Handling(int instanceNumber, long at) {}
 
     private final WaitingQuery query;
-    private final Map<String, Handling> handled = new HashMap<>();
+    private final Map<String, Handling> handlingById = new HashMap<>();
     /** The instances whose queue head has been found. Older kanban can't be waiting for these instances. */
-    private final Set<String> headReached = new HashSet<>();
+    private final Set<String> instancesAtHead = new HashSet<>();
 
-    private final Set<String> seen = new HashSet<>();
-    private final List<Long> arrivals = new ArrayList<>();
-    private final List<Long> workTimes = new ArrayList<>();
-    private final Deque<StoredKanban> oldest = new ArrayDeque<>();
-    private long bytes;
-    private int behind;
+    private final Set<String> arrivedIds = new HashSet<>();
+    private final List<Long> arrivalTimes = new ArrayList<>();
+    private final List<Long> processingTimes = new ArrayList<>();
+    private final Deque<StoredKanban> listedKanban = new ArrayDeque<>();
+    private long listedBytes;
+    private int unlistedCount;
     /** The number of arrivals that are so recent that the count may not include them. */
-    private int justArrived;
+    private int recentArrivals;
     /** Whether a kanban was handled so recently that the count may still include it. */
-    private boolean justHandled;
+    private boolean hasRecentHandling;
     /** The result at the moment when the search had found as many kanban as RabbitMQ counted. */
-    private @Nullable Listing atCount;
+    private @Nullable QueueSnapshot snapshotAtCount;
 
     WaitingSearch(WaitingQuery query) {
         this.query = query;
@@ -94,7 +94,7 @@ final class WaitingSearch {
 
     /** Returns whether older entries can no longer change the result. */
     boolean isDone() {
-        return arrivals.size() > query.count() + justArrived || headReached.containsAll(query.numbers());
+        return arrivalTimes.size() > query.count() + recentArrivals || instancesAtHead.containsAll(query.instanceNumbers());
     }
 
     /**
@@ -103,65 +103,65 @@ final class WaitingSearch {
      */
     void add(StoredKanban entry) {
         if (entry.service().equals(query.service())) {
-            entry.parents().forEach(parent -> handled.put(parent, new Handling(entry.number(), entry.at())));
-            justHandled |= !entry.parents().isEmpty() && entry.at() > query.at() - COUNT_AGE;
-            if (workTimes.size() < WORK_SAMPLES && entry.entered() > 0 && entry.left() >= entry.entered()) {
-                workTimes.add(entry.left() - entry.entered());
+            entry.parents().forEach(parent -> handlingById.put(parent, new Handling(entry.instanceNumber(), entry.at())));
+            hasRecentHandling |= !entry.parents().isEmpty() && entry.at() > query.countedAtMicros() - MAX_COUNT_AGE_MICROS;
+            if (processingTimes.size() < PROCESSING_TIME_SAMPLES && entry.entered() > 0 && entry.left() >= entry.entered()) {
+                processingTimes.add(entry.left() - entry.entered());
             }
         }
-        Optional<ManualAction> manual = manualAction(entry);
-        if (manual.filter(one -> one.action().equals(ManualAction.DROPPED)).isPresent()) {
-            handled.put(idOf(entry), new Handling(manual.get().instance().number(), entry.at()));
-        } else if (!isDone() && entry.at() <= query.at() && (manual.isPresent() || query.receives(entry))) {
+        Optional<ManualAction> manualAction = findManualAction(entry);
+        if (manualAction.filter(byHand -> byHand.action().equals(ManualAction.DROPPED)).isPresent()) {
+            handlingById.put(idOf(entry), new Handling(manualAction.get().instance().number(), entry.at()));
+        } else if (!isDone() && entry.at() <= query.countedAtMicros() && (manualAction.isPresent() || query.isAddressedToService(entry))) {
             addArrival(entry);
         }
     }
 
     private void addArrival(StoredKanban entry) {
         // Only a kanban's latest arrival counts.
-        if (!seen.add(idOf(entry))) {
+        if (!arrivedIds.add(idOf(entry))) {
             return;
         }
-        Handling handling = handled.remove(idOf(entry));
-        if (handling != null && handling.at() <= query.at()) {
-            headReached.add(Integer.toString(handling.number()));
+        Handling handling = handlingById.remove(idOf(entry));
+        if (handling != null && handling.at() <= query.countedAtMicros()) {
+            instancesAtHead.add(Integer.toString(handling.instanceNumber()));
             return;
         }
-        if (query.givenUp().contains(idOf(entry))) {
+        if (query.deadLetterIds().contains(idOf(entry))) {
             // A dead-lettered kanban has left its queue, so it marks that queue's head. With several instances, it is
             // unknown which queue the kanban was in.
-            if (query.numbers().size() == 1) {
-                headReached.addAll(query.numbers());
+            if (query.instanceNumbers().size() == 1) {
+                instancesAtHead.addAll(query.instanceNumbers());
             }
             return;
         }
-        if (atCount == null && arrivals.size() == query.count()) {
-            atCount = listing();
+        if (snapshotAtCount == null && arrivalTimes.size() == query.count()) {
+            snapshotAtCount = snapshot();
         }
-        justArrived += entry.at() > query.at() - COUNT_AGE ? 1 : 0;
-        arrivals.add(entry.at());
+        recentArrivals += entry.at() > query.countedAtMicros() - MAX_COUNT_AGE_MICROS ? 1 : 0;
+        arrivalTimes.add(entry.at());
         // A kanban that was handled after RabbitMQ's count is part of that count, but no longer waits.
         if (handling == null) {
-            list(entry);
+            addToList(entry);
         }
     }
 
-    private Listing listing() {
-        return new Listing(List.copyOf(oldest), behind, arrivals.size());
+    private QueueSnapshot snapshot() {
+        return new QueueSnapshot(List.copyOf(listedKanban), unlistedCount, arrivalTimes.size());
     }
 
     /** Adds an older kanban to the front of the list. Beyond the limits, drops the newest ones and only counts them. */
-    private void list(StoredKanban entry) {
-        oldest.addFirst(entry);
-        bytes += entry.size();
-        while (oldest.size() > MAX_LISTED || (bytes > MAX_LISTED_BYTES && oldest.size() > 1)) {
-            bytes -= oldest.removeLast().size();
-            behind++;
+    private void addToList(StoredKanban entry) {
+        listedKanban.addFirst(entry);
+        listedBytes += entry.size();
+        while (listedKanban.size() > MAX_LISTED || (listedBytes > MAX_LISTED_BYTES && listedKanban.size() > 1)) {
+            listedBytes -= listedKanban.removeLast().size();
+            unlistedCount++;
         }
     }
 
     /** Returns the manual action on one of this microservice's kanban, if the entry records one. */
-    private Optional<ManualAction> manualAction(StoredKanban entry) {
+    private Optional<ManualAction> findManualAction(StoredKanban entry) {
         return isManualAction(entry)
                 ? Optional.of(ManualAction.read(entry.key(), entry.metadata()))
                         .filter(manual -> manual.instance().service().equals(query.service()))
@@ -180,47 +180,47 @@ final class WaitingSearch {
     /**
      * Builds the result.
      *
-     * @param complete whether the whole log was scanned
-     * @param byId finds the content of a resent kanban
+     * @param isLogExhausted whether the whole log was scanned
+     * @param findById finds the content of a resent kanban
      */
-    WaitingKanban result(boolean complete, Function<String, Optional<StoredKanban>> byId) {
-        boolean atHead = headReached.containsAll(query.numbers()) || (complete && !isDone());
-        Listing found = atHead || atCount == null ? listing() : atCount;
-        List<Queued> listed = found.oldest().stream()
-                .flatMap(entry -> (isManualAction(entry) ? byId.apply(idOf(entry)) : Optional.of(entry))
-                        .map(kanban -> new Queued(KanbanView.of(kanban), Times.text(entry.at()))).stream())
+    WaitingKanban result(boolean isLogExhausted, Function<String, Optional<StoredKanban>> findById) {
+        boolean isAtHead = instancesAtHead.containsAll(query.instanceNumbers()) || (isLogExhausted && !isDone());
+        QueueSnapshot snapshot = isAtHead || snapshotAtCount == null ? snapshot() : snapshotAtCount;
+        List<Queued> listed = snapshot.listed().stream()
+                .flatMap(entry -> (isManualAction(entry) ? findById.apply(idOf(entry)) : Optional.of(entry))
+                        .map(kanban -> new Queued(KanbanView.of(kanban), LogTimes.format(entry.at()))).stream())
                 .toList();
-        long median = workTimes.stream()
+        long medianMicros = processingTimes.stream()
                 .sorted()
-                .skip(workTimes.size() / 2)
+                .skip(processingTimes.size() / 2)
                 .findFirst()
                 .orElse(0L);
         int missing =
-                Math.max(0, query.count() - found.arrivals()) + found.oldest().size() - listed.size();
+                Math.max(0, query.count() - snapshot.arrivalCount()) + snapshot.listed().size() - listed.size();
         // If the search reached the head, some counted kanban may be missing only because they were just handled. If it
         // stopped before the head, it must have found all counted kanban, and no recent arrival may have made the count
         // outdated.
-        boolean headFound = atHead ? missing == 0 || justHandled : missing == 0 && justArrived == 0;
+        boolean headFound = isAtHead ? missing == 0 || hasRecentHandling : missing == 0 && recentArrivals == 0;
         return new WaitingKanban(
                 listed,
-                found.behind(),
+                snapshot.unlistedCount(),
                 missing,
                 headFound,
-                workTimes.isEmpty() ? null : median / 1_000.0,
-                arrivalsPerMinute(median));
+                processingTimes.isEmpty() ? null : medianMicros / 1_000.0,
+                arrivalsPerMinute(medianMicros));
     }
 
     /**
      * Estimates the arrival rate. All arrivals after the oldest waiting kanban are still waiting, so they are a
      * complete sample.
      */
-    private @Nullable Double arrivalsPerMinute(long workMicros) {
-        long waited = arrivals.isEmpty() ? 0 : query.at() - arrivals.getLast();
-        if (waited < 5 * SECOND) {
+    private @Nullable Double arrivalsPerMinute(long processingMicros) {
+        long longestWaitMicros = arrivalTimes.isEmpty() ? 0 : query.countedAtMicros() - arrivalTimes.getLast();
+        if (longestWaitMicros < 5 * SECOND_MICROS) {
             return null;
         }
         // Measure over a minute, or over ten processing times if that is longer.
-        long window = Math.min(waited, Math.max(60 * SECOND, 10 * workMicros));
-        return arrivals.stream().filter(at -> query.at() - at < window).count() * 60.0 * SECOND / window;
+        long windowMicros = Math.min(longestWaitMicros, Math.max(60 * SECOND_MICROS, 10 * processingMicros));
+        return arrivalTimes.stream().filter(at -> query.countedAtMicros() - at < windowMicros).count() * 60.0 * SECOND_MICROS / windowMicros;
     }
 }

@@ -3,12 +3,12 @@ package io.aion.replicator.retention;
 import java.time.Duration;
 
 /** The retention limits by age, number of kanban and bytes. Each applies independently. */
-public record RetentionLimits(Duration age, long kanban, long bytes) {
+public record RetentionLimits(Duration maxAge, long maxKanban, long maxBytes) {
 
     public RetentionLimits {
-        if (age.isNegative() || age.isZero() || kanban < 1 || bytes < 1) {
-            throw new IllegalArgumentException("retention needs an age, a number and a size above zero, not " + age
-                    + ", " + kanban + ", " + bytes);
+        if (maxAge.isNegative() || maxAge.isZero() || maxKanban < 1 || maxBytes < 1) {
+            throw new IllegalArgumentException("retention needs an age, a number and a size above zero, not " + maxAge
+                    + ", " + maxKanban + ", " + maxBytes);
         }
     }
 }

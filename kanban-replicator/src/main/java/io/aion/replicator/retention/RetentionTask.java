@@ -2,7 +2,7 @@ package io.aion.replicator.retention;
 
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
 import java.time.Clock;
@@ -33,11 +33,11 @@ public final class RetentionTask implements AutoCloseable {
     private final RetentionLimits limits;
     private final Duration interval;
     private final Clock clock;
-    private final SteadyClock steady;
+    private final SteadyClock monotonicClock;
     private final Instant startedAt;
-    private @Nullable TrustedClock dates;
+    private @Nullable TrustedClock trustedClock;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final AtomicLong removed = new AtomicLong();
+    private final AtomicLong removedCount = new AtomicLong();
 
     /**
      * Creates the task, which does nothing until {@link #start()} is called.
@@ -51,13 +51,13 @@ public final class RetentionTask implements AutoCloseable {
 
     /** Creates the task with a given monotonic clock, for tests. */
     public RetentionTask(
-            KanbanStore store, RetentionLimits limits, Duration interval, Clock clock, SteadyClock steady) {
+            KanbanStore store, RetentionLimits limits, Duration interval, Clock clock, SteadyClock monotonicClock) {
         this.store = store;
         this.limits = limits;
         this.interval = interval;
         this.clock = clock;
-        this.steady = steady;
-        this.startedAt = steady.now();
+        this.monotonicClock = monotonicClock;
+        this.startedAt = monotonicClock.now();
     }
 
     /** Starts sweeping periodically until the task is closed. */
@@ -82,9 +82,9 @@ public final class RetentionTask implements AutoCloseable {
     }
 
     private void migrate() {
-        boolean more = true;
-        while (more && closed.getCount() > 0) {
-            more = store.migrateBatch();
+        boolean hasMore = true;
+        while (hasMore && closed.getCount() > 0) {
+            hasMore = store.migrateBatch();
         }
     }
 
@@ -95,23 +95,23 @@ public final class RetentionTask implements AutoCloseable {
      * @throws DataAccessException if the store is unreachable
      */
     public long sweep() {
-        Sweep sweep = Sweep.plan(store.size(), limits, trustedNow());
-        long count = remove(expired(sweep.before()), Long.MAX_VALUE);
+        RetentionPlan plan = RetentionPlan.of(store.size(), limits, trustedNow());
+        long sweptCount = remove(selectExpired(plan.cutoffMicros()), Long.MAX_VALUE);
         // The expired kanban count towards the excess over the count and size limits.
-        count += remove(Selection.ALL, sweep.oldest() - count);
-        removed.addAndGet(count);
-        return count;
+        sweptCount += remove(LogSelection.ALL, plan.excessCount() - sweptCount);
+        removedCount.addAndGet(sweptCount);
+        return sweptCount;
     }
 
     /**
      * Selects the expired kanban. During the first hours after startup, it excludes kanban with implausibly old dates.
      * A device without a clock battery dates its kanban in 1970 until its time is set.
      */
-    private Selection expired(long before) {
-        Selection old = Selection.ALL.before(before);
-        return Duration.between(startedAt, steady.now()).compareTo(TrustedClock.JUMP_GRACE_PERIOD) < 0
-                ? old.since(Micros.of(TrustedClock.EARLIEST_PLAUSIBLE))
-                : old;
+    private LogSelection selectExpired(long cutoffMicros) {
+        LogSelection expired = LogSelection.ALL.before(cutoffMicros);
+        return Duration.between(startedAt, monotonicClock.now()).compareTo(TrustedClock.JUMP_GRACE_PERIOD) < 0
+                ? expired.since(Micros.of(TrustedClock.EARLIEST_PLAUSIBLE))
+                : expired;
     }
 
     /**
@@ -119,12 +119,12 @@ public final class RetentionTask implements AutoCloseable {
      * until the jump has persisted, because a wrong clock would make the whole log expire at once.
      */
     private Instant trustedNow() {
-        TrustedClock known = dates;
-        if (known == null) {
-            known = new TrustedClock(lastTrusted(), steady.now());
-            dates = known;
+        TrustedClock current = trustedClock;
+        if (current == null) {
+            current = new TrustedClock(lastTrustedTime(), monotonicClock.now());
+            trustedClock = current;
         }
-        return known.update(clock.instant(), steady.now()).time();
+        return current.update(clock.instant(), monotonicClock.now()).time();
     }
 
     /**
@@ -132,25 +132,25 @@ public final class RetentionTask implements AutoCloseable {
      * method therefore prefers a kanban that is older by at least {@link TrustedClock#JUMP_GRACE_PERIOD}, the period for which a jump is
      * distrusted.
      */
-    private Optional<Instant> lastTrusted() {
-        Optional<Instant> newest = newest(Selection.ALL);
-        return newest.flatMap(date -> newest(Selection.ALL.before(Micros.of(date.minus(TrustedClock.JUMP_GRACE_PERIOD)))))
+    private Optional<Instant> lastTrustedTime() {
+        Optional<Instant> newest = newestTime(LogSelection.ALL);
+        return newest.flatMap(date -> newestTime(LogSelection.ALL.before(Micros.of(date.minus(TrustedClock.JUMP_GRACE_PERIOD)))))
                 .or(() -> newest);
     }
 
-    private Optional<Instant> newest(Selection selection) {
+    private Optional<Instant> newestTime(LogSelection selection) {
         return store.find(selection, 1).kanban().stream()
-                .map(found -> Micros.toInstant(found.at()))
+                .map(kanban -> Micros.toInstant(kanban.at()))
                 .findFirst();
     }
 
-    private long remove(Selection selection, long limit) {
+    private long remove(LogSelection selection, long limit) {
         long count = 0;
         for (int batch = 0; batch < MAX_BATCHES && count < limit && closed.getCount() > 0; batch++) {
-            int wanted = (int) Math.min(BATCH_SIZE, limit - count);
-            long deleted = store.removeOldest(selection, wanted, (int) Math.min(Integer.MAX_VALUE, limit - count));
+            int batchSize = (int) Math.min(BATCH_SIZE, limit - count);
+            long deleted = store.removeOldest(selection, batchSize, (int) Math.min(Integer.MAX_VALUE, limit - count));
             count += deleted;
-            if (deleted < wanted) {
+            if (deleted < batchSize) {
                 break;
             }
         }
@@ -158,8 +158,8 @@ public final class RetentionTask implements AutoCloseable {
     }
 
     /** Returns the number of kanban removed since the start. */
-    public long removed() {
-        return removed.get();
+    public long removedCount() {
+        return removedCount.get();
     }
 
     @Override

@@ -25,9 +25,9 @@ final class BsonBuffer {
 
     void add(String name, @Nullable Object value) {
         // An element starts with its type byte, which is known only after the value is written.
-        int start = reserve(1);
+        int typeOffset = reserve(1);
         writeCString(name);
-        put(start, 1, writeValue(value).getValue());
+        putLittleEndian(typeOffset, 1, writeValue(value).getValue());
     }
 
     /** Adds a string unless it is empty. */
@@ -45,7 +45,7 @@ final class BsonBuffer {
     }
 
     RawBsonDocument finish() {
-        end(BsonType.DOCUMENT, 0);
+        endContainer(BsonType.DOCUMENT, 0);
         return new RawBsonDocument(bytes, 0, size);
     }
 
@@ -55,7 +55,7 @@ final class BsonBuffer {
             case String text -> {
                 int start = reserve(Integer.BYTES);
                 writeCString(text);
-                put(start, Integer.BYTES, size - start - Integer.BYTES);
+                putLittleEndian(start, Integer.BYTES, size - start - Integer.BYTES);
                 yield BsonType.STRING;
             }
             case Long number -> writeFixed(BsonType.INT64, Long.BYTES, number);
@@ -64,15 +64,15 @@ final class BsonBuffer {
             case Boolean bool -> writeFixed(BsonType.BOOLEAN, 1, bool ? 1 : 0);
             case Map<?, ?> map -> {
                 int start = reserve(Integer.BYTES);
-                map.forEach((key, inner) -> add(MetadataKeys.escape(String.valueOf(key)), inner));
-                yield end(BsonType.DOCUMENT, start);
+                map.forEach((key, element) -> add(MetadataKeys.escape(String.valueOf(key)), element));
+                yield endContainer(BsonType.DOCUMENT, start);
             }
             case List<?> list -> {
                 int start = reserve(Integer.BYTES);
                 for (int i = 0; i < list.size(); i++) {
                     add(Integer.toString(i), list.get(i));
                 }
-                yield end(BsonType.ARRAY, start);
+                yield endContainer(BsonType.ARRAY, start);
             }
             // Any other value is a big number that BSON would round, so store it as a string.
             default -> writeValue(value.toString());
@@ -80,14 +80,14 @@ final class BsonBuffer {
     }
 
     private BsonType writeFixed(BsonType type, int length, long bits) {
-        put(reserve(length), length, bits);
+        putLittleEndian(reserve(length), length, bits);
         return type;
     }
 
     /** Terminates a document or array, and fills in its length at {@code start}. */
-    private BsonType end(BsonType type, int start) {
-        put(reserve(1), 1, 0);
-        put(start, Integer.BYTES, size - start);
+    private BsonType endContainer(BsonType type, int start) {
+        putLittleEndian(reserve(1), 1, 0);
+        putLittleEndian(start, Integer.BYTES, size - start);
         return type;
     }
 
@@ -98,23 +98,23 @@ final class BsonBuffer {
     private void writeCString(String text) {
         int start = reserve(text.length());
         byte[] ascii = bytes;
-        int bits = 0;
+        int allCharBits = 0;
         for (int i = 0, length = text.length(); i < length; i++) {
-            char next = text.charAt(i);
-            ascii[start + i] = (byte) next;
-            bits |= next;
+            char character = text.charAt(i);
+            ascii[start + i] = (byte) character;
+            allCharBits |= character;
         }
-        if (bits > Byte.MAX_VALUE) {
-            byte[] utf8 = StorableText.storable(text).getBytes(UTF_8);
+        if (allCharBits > Byte.MAX_VALUE) {
+            byte[] utf8 = StorableText.sanitize(text).getBytes(UTF_8);
             reserve(utf8.length - text.length());
             System.arraycopy(utf8, 0, bytes, start, utf8.length);
         }
-        put(reserve(1), 1, 0);
+        putLittleEndian(reserve(1), 1, 0);
     }
 
-    private void put(int start, int length, long bits) {
+    private void putLittleEndian(int offset, int length, long bits) {
         for (int i = 0; i < length; i++) {
-            bytes[start + i] = (byte) (bits >> (Byte.SIZE * i));
+            bytes[offset + i] = (byte) (bits >> (Byte.SIZE * i));
         }
     }
 

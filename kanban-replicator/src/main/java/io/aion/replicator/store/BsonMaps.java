@@ -21,21 +21,21 @@ final class BsonMaps {
     /**
      * Reads one document from a little-endian heap buffer, and unescapes its {@link MetadataKeys}.
      *
-     * @param onlyHead whether to read only the fields that searches need. They come first, and end with
-     *     {@link Fields#AT}
+     * @param searchFieldsOnly whether to read only the fields that searches need. They come first, and end with
+     *     {@link KanbanFields#AT}
      */
-    static Map<String, @Nullable Object> read(ByteBuffer in, boolean onlyHead) {
+    static Map<String, @Nullable Object> read(ByteBuffer in, boolean searchFieldsOnly) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         byte[] bytes = in.array();
         var document = new RawBsonDocument(bytes, in.position(), in.getInt());
-        for (byte type = in.get(); type != 0 && !(onlyHead && fields.containsKey(Fields.AT)); type = in.get()) {
-            int end = in.position();
-            while (bytes[end] != 0) {
-                end++;
+        for (byte type = in.get(); type != 0 && !(searchFieldsOnly && fields.containsKey(KanbanFields.AT)); type = in.get()) {
+            int nameEnd = in.position();
+            while (bytes[nameEnd] != 0) {
+                nameEnd++;
             }
-            String name = text(in, end + 1 - in.position());
+            String name = readString(in, nameEnd + 1 - in.position());
             Object value = switch (BsonType.findByValue(type)) {
-                case STRING -> text(in, in.getInt());
+                case STRING -> readString(in, in.getInt());
                 case DOUBLE -> in.getDouble();
                 case INT64 -> in.getLong();
                 case INT32 -> in.getInt();
@@ -43,14 +43,14 @@ final class BsonMaps {
                 case NULL -> null;
                 case DOCUMENT -> read(in, false);
                 case ARRAY -> read(in, false).values().stream().toList();
-                default -> skipped(in, document.decode(RawKanban.CODEC).get(name));
+                default -> skipValue(in, document.decode(RawKanban.CODEC).get(name));
             };
             fields.put(MetadataKeys.unescape(name), value);
         }
         return fields;
     }
 
-    private static String text(ByteBuffer in, int lengthWithTerminator) {
+    private static String readString(ByteBuffer in, int lengthWithTerminator) {
         String text = new String(in.array(), in.position(), lengthWithTerminator - 1, UTF_8);
         in.position(in.position() + lengthWithTerminator);
         return text;
@@ -61,9 +61,9 @@ final class BsonMaps {
      * types that only other programs write. To find the value's length, the method encodes the value alone in a
      * document, which adds 7 bytes.
      */
-    private static @Nullable Object skipped(ByteBuffer in, @Nullable Object value) {
-        var alone = new RawBsonDocument(new Document("", value), RawKanban.CODEC);
-        in.position(in.position() + alone.getByteBuffer().remaining() - 7);
+    private static @Nullable Object skipValue(ByteBuffer in, @Nullable Object value) {
+        var wrapper = new RawBsonDocument(new Document("", value), RawKanban.CODEC);
+        in.position(in.position() + wrapper.getByteBuffer().remaining() - 7);
         return value;
     }
 }

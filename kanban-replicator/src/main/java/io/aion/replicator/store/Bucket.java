@@ -41,7 +41,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param lateFrom the earliest measurement time of the late readings, in epoch milliseconds; null if there are none
  * @param lateTo the latest measurement time of the late readings
  */
-@Document(Bucket.HEADERS)
+@Document(Bucket.HEADER_COLLECTION)
 record Bucket(
         @Id String id,
         long from,
@@ -55,7 +55,7 @@ record Bucket(
         @Nullable Long lateFrom,
         @Nullable Long lateTo) {
 
-    static final String HEADERS = "bucketHeaders";
+    static final String HEADER_COLLECTION = "bucketHeaders";
 
     /**
      * The maximum number of kanban. Larger buckets hardly compress better, and a trace must read each bucket in full.
@@ -66,21 +66,21 @@ record Bucket(
     static final int MAX_BYTES = 1 << 20;
 
     /** The maximum time span of a bucket in microseconds. A search by time extends its range by this much. */
-    static final long SPAN = Duration.ofMinutes(1).toNanos() / 1_000;
+    static final long MAX_SPAN_MICROS = Duration.ofMinutes(1).toNanos() / 1_000;
 
     /** The minimum average number of readings in a group of {@link #groupBySection}. Smaller buckets compress badly. */
-    private static final int MIN_READINGS = 48;
+    private static final int MIN_GROUP_READINGS = 48;
 
     /** The estimated size of a header without its lists. */
     private static final int HEADER_BYTES = 150;
 
-    private static final int ELEMENT_BYTES = 8;
+    private static final int LIST_ELEMENT_OVERHEAD_BYTES = 8;
 
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter ID_TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
     /** The latest time in an ID. Five-digit years would not sort correctly. */
-    private static final long LATEST = Micros.of(Instant.parse("9999-01-01T00:00:00Z"));
+    private static final long MAX_ID_MICROS = Micros.of(Instant.parse("9999-01-01T00:00:00Z"));
 
     /**
      * Splits kanban into groups that get separate buckets, so that a query for one machine reads fewer buckets. Machine
@@ -88,61 +88,61 @@ record Bucket(
      * With few readings or sections, all kanban stay in one group.
      */
     static Collection<List<RawKanban>> groupBySection(Collection<RawKanban> kanban) {
-        int[] sections = kanban.stream()
+        int[] readingSections = kanban.stream()
                 .map(RawKanban::section)
-                .filter(LogSection::reading)
+                .filter(LogSection::isReading)
                 .mapToInt(LogSection::number)
                 .toArray();
         // Use a power of two, which divides the sections evenly.
-        int groups = Math.min(LogSection.COUNT, Integer.highestOneBit(sections.length / MIN_READINGS));
-        if (groups < 2 || Arrays.stream(sections).distinct().count() < 3) {
+        int groupCount = Math.min(LogSection.COUNT, Integer.highestOneBit(readingSections.length / MIN_GROUP_READINGS));
+        if (groupCount < 2 || Arrays.stream(readingSections).distinct().count() < 3) {
             return List.of(List.copyOf(kanban));
         }
         return kanban.stream()
-                .collect(Collectors.groupingBy(one -> {
-                    LogSection section = one.section();
+                .collect(Collectors.groupingBy(entry -> {
+                    LogSection section = entry.section();
                     // Readings get a group from 0 upwards, alarms get group -1, and all other kanban group -2.
-                    return section.reading() ? section.number() % groups : section.alarm() ? -1 : -2;
+                    return section.isReading() ? section.number() % groupCount : section.isAlarm() ? -1 : -2;
                 }))
                 .values();
     }
 
     /** Sorts kanban by time and partitions them into buckets. */
     static List<List<RawKanban>> partition(Collection<RawKanban> kanban) {
-        List<List<RawKanban>> contents = new ArrayList<>();
-        List<RawKanban> open = List.of();
+        List<List<RawKanban>> buckets = new ArrayList<>();
+        List<RawKanban> currentBucket = List.of();
         long bytes = 0;
         // Use equal sizes, because a small remainder would compress badly.
-        int perBucket = Math.ceilDiv(kanban.size(), Math.max(1, Math.ceilDiv(kanban.size(), MAX_KANBAN)));
-        for (RawKanban next :
+        int kanbanPerBucket = Math.ceilDiv(kanban.size(), Math.max(1, Math.ceilDiv(kanban.size(), MAX_KANBAN)));
+        for (RawKanban entry :
                 kanban.stream().sorted(Comparator.comparingLong(RawKanban::at)).toList()) {
-            if (open.isEmpty()
-                    || open.size() == perBucket
+            if (currentBucket.isEmpty()
+                    || currentBucket.size() == kanbanPerBucket
                     || bytes >= MAX_BYTES
-                    || next.at() - open.getFirst().at() > SPAN) {
-                open = new ArrayList<>();
-                contents.add(open);
+                    || entry.at() - currentBucket.getFirst().at() > MAX_SPAN_MICROS) {
+                currentBucket = new ArrayList<>();
+                buckets.add(currentBucket);
                 bytes = 0;
             }
-            open.add(next);
-            bytes += next.size();
+            currentBucket.add(entry);
+            bytes += entry.sizeBytes();
         }
-        return contents;
+        return buckets;
     }
 
-    /** Returns an ID for a new bucket whose kanban are at most {@link #SPAN} older than the given time. */
-    static String newId(long latest) {
-        return firstId(latest) + " " + new ObjectId();
+    /** Returns an ID for a new bucket whose kanban are at most {@link #MAX_SPAN_MICROS} older than the given time. */
+    static String newId(long latestMicros) {
+        return lowerIdBound(latestMicros) + " " + new ObjectId();
     }
 
     /** Returns the lower bound for the IDs of buckets that end at or after the given time. */
-    static String firstId(long micros) {
-        return TIME.format(Micros.toInstant(Math.clamp(micros, 0, LATEST)));
+    static String lowerIdBound(long micros) {
+        return ID_TIME_FORMAT.format(Micros.toInstant(Math.clamp(micros, 0, MAX_ID_MICROS)));
     }
 
     /** Returns the upper bound for the IDs of buckets that may contain a kanban from the given time or earlier. */
-    static String endId(long micros) {
-        return firstId(Math.min(micros, LATEST) + SPAN + 1);
+    static String upperIdBound(long micros) {
+        return lowerIdBound(Math.min(micros, MAX_ID_MICROS) + MAX_SPAN_MICROS + 1);
     }
 
     /**
@@ -173,9 +173,9 @@ record Bucket(
 
     /** Creates the header for the sorted kanban of a bucket. */
     static Bucket of(String id, List<RawKanban> content, int compressedBytes) {
-        int[] sorted = hashes(content.stream().map(RawKanban::id).toList());
-        ByteBuffer hashes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
-        hashes.asIntBuffer().put(sorted);
+        int[] sortedHashes = sortedHashes(content.stream().map(RawKanban::id).toList());
+        ByteBuffer hashes = ByteBuffer.allocate(sortedHashes.length * Integer.BYTES);
+        hashes.asIntBuffer().put(sortedHashes);
         List<String> services =
                 content.stream().map(RawKanban::service).distinct().toList();
         List<Object> flows = content.stream()
@@ -186,18 +186,18 @@ record Bucket(
                 .flatMap(kanban -> kanban.links().stream())
                 .distinct()
                 .toList();
-        List<LogSection> distinct =
+        List<LogSection> distinctSections =
                 content.stream().map(RawKanban::section).distinct().toList();
-        List<String> sections =
-                distinct.stream().flatMap(LogSection::keys).distinct().toList();
-        List<Long> late = distinct.stream()
-                .map(LogSection::measured)
+        List<String> sectionKeys =
+                distinctSections.stream().flatMap(LogSection::keys).distinct().toList();
+        List<Long> lateMeasurementTimes = distinctSections.stream()
+                .map(LogSection::lateMeasuredMillis)
                 .filter(Objects::nonNull)
                 .sorted()
                 .toList();
-        long listBytes = Stream.of(services, flows, links, sections)
+        long listBytes = Stream.of(services, flows, links, sectionKeys)
                 .flatMap(List::stream)
-                .mapToLong(element -> ELEMENT_BYTES + element.toString().length())
+                .mapToLong(element -> LIST_ELEMENT_OVERHEAD_BYTES + element.toString().length())
                 .sum();
         long bytes = listBytes + HEADER_BYTES + hashes.capacity() + compressedBytes;
         return new Bucket(
@@ -209,29 +209,29 @@ record Bucket(
                 services,
                 flows,
                 links.isEmpty() ? null : links,
-                sections,
-                late.isEmpty() ? null : late.getFirst(),
-                late.isEmpty() ? null : late.getLast());
+                sectionKeys,
+                lateMeasurementTimes.isEmpty() ? null : lateMeasurementTimes.getFirst(),
+                lateMeasurementTimes.isEmpty() ? null : lateMeasurementTimes.getLast());
     }
 
     /** Returns the time in the ID. No kanban in this bucket, or in one with a lower ID, is newer. */
-    long latest() {
-        return Micros.of(Instant.from(TIME.parse(id.substring(0, id.indexOf(' ')))));
+    long latestMicros() {
+        return Micros.of(Instant.from(ID_TIME_FORMAT.parse(id.substring(0, id.indexOf(' ')))));
     }
 
     /** Returns the sorted hashes of IDs. They can be stored, because Java specifies the hash code of a string. */
-    static int[] hashes(Collection<String> ids) {
+    static int[] sortedHashes(Collection<String> ids) {
         return ids.stream().mapToInt(String::hashCode).sorted().toArray();
     }
 
     /**
-     * Returns whether the bucket may contain any of the {@link #hashes}. For one ID, about one bucket in 8 million is a
+     * Returns whether the bucket may contain any of the {@link #sortedHashes}. For one ID, about one bucket in 8 million is a
      * false positive.
      */
-    boolean mayHaveAny(int[] wanted) {
+    boolean mayContainAny(int[] sortedHashes) {
         ByteBuffer idHashes = ByteBuffer.wrap(ids);
-        for (int at = 0; at < idHashes.limit(); at += Integer.BYTES) {
-            if (Arrays.binarySearch(wanted, idHashes.getInt(at)) >= 0) {
+        for (int offset = 0; offset < idHashes.limit(); offset += Integer.BYTES) {
+            if (Arrays.binarySearch(sortedHashes, idHashes.getInt(offset)) >= 0) {
                 return true;
             }
         }

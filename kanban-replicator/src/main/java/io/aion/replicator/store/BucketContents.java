@@ -42,7 +42,7 @@ import org.springframework.data.mongodb.core.MongoOperations;
  *
  * <p>There are three formats. MongoDB compresses data itself, so it gets the kanban as a plain array. Compatible stores
  * such as FerretDB get the concatenated BSON documents, compressed with zlib. Buckets from release 33a86859 may contain
- * {@link WholeBatches} instead.
+ * {@link LegacyBatchFormat} instead.
  */
 final class BucketContents {
 
@@ -50,13 +50,13 @@ final class BucketContents {
 
     private static final Logger log = LoggerFactory.getLogger(BucketContents.class);
 
-    private static final String KANBAN = "kanban";
-    private static final String ZLIB = "zlib";
-    private static final String BATCHES = "batches";
-    private static final int NAMESPACE_EXISTS = 48;
+    private static final String KANBAN_FIELD = "kanban";
+    private static final String ZLIB_FIELD = "zlib";
+    private static final String BATCHES_FIELD = "batches";
+    private static final int NAMESPACE_EXISTS_CODE = 48;
 
     /** The lowest zlib level that uses lazy matching. */
-    private static final int LEVEL = 4;
+    private static final int COMPRESSION_LEVEL = 4;
 
     private final MongoOperations mongo;
     private volatile boolean storesArrays;
@@ -68,7 +68,7 @@ final class BucketContents {
     /** On MongoDB, creates the collection with zstd, because the default compression needs about twice the space. */
     void prepare() {
         storesArrays =
-                mongo.executeCommand(new Document("collStats", Bucket.HEADERS)).containsKey("wiredTiger")
+                mongo.executeCommand(new Document("collStats", Bucket.HEADER_COLLECTION)).containsKey("wiredTiger")
                         && Boolean.TRUE.equals(mongo.execute(BucketContents::createWithZstd));
     }
 
@@ -78,7 +78,7 @@ final class BucketContents {
             database.createCollection(COLLECTION, new CreateCollectionOptions().storageEngineOptions(zstd));
             return true;
         } catch (MongoCommandException e) {
-            return e.getErrorCode() == NAMESPACE_EXISTS;
+            return e.getErrorCode() == NAMESPACE_EXISTS_CODE;
         }
     }
 
@@ -87,7 +87,7 @@ final class BucketContents {
 
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         byte[] buffer = new byte[16 << 10];
-        try (Deflater deflater = new Deflater(LEVEL)) {
+        try (Deflater deflater = new Deflater(COMPRESSION_LEVEL)) {
             for (RawKanban kanban : content) {
                 deflater.setInput(kanban.bytes());
                 while (!deflater.needsInput()) {
@@ -109,7 +109,7 @@ final class BucketContents {
                 put(
                         id,
                         new BsonDocument(
-                                KANBAN,
+                                KANBAN_FIELD,
                                 new BsonArray(
                                         content.stream().map(RawKanban::bson).toList())));
                 return;
@@ -120,16 +120,16 @@ final class BucketContents {
                 log.warn("MongoDB takes bucket {} only in compressed form: {}", id, e.getMessage());
             }
         }
-        put(id, new BsonDocument(ZLIB, new BsonBinary(compressed)));
+        put(id, new BsonDocument(ZLIB_FIELD, new BsonBinary(compressed)));
     }
 
     private void put(String id, BsonDocument content) {
         mongo.execute(
                 COLLECTION,
-                contents -> contents.withDocumentClass(BsonDocument.class)
+                collection -> collection.withDocumentClass(BsonDocument.class)
                         .replaceOne(
                                 Filters.eq(id),
-                                content.append(Fields.ID, new BsonString(id)),
+                                content.append(KanbanFields.ID, new BsonString(id)),
                                 new ReplaceOptions().upsert(true)));
     }
 
@@ -138,51 +138,51 @@ final class BucketContents {
      * crash prevented it from being written.
      */
     List<RawKanban> get(String id) {
-        return find(Filters.eq(id)).findAny().map(one -> read(one, null)).orElse(List.of());
+        return find(Filters.eq(id)).findAny().map(bucket -> read(bucket, null)).orElse(List.of());
     }
 
     /** Fetches several buckets by ID, without inflating them. */
     Map<String, RawBsonDocument> fetch(List<String> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : find(Filters.in(Fields.ID, ids)).collect(Collectors.toMap(BucketContents::id, one -> one));
+                : find(Filters.in(KanbanFields.ID, ids)).collect(Collectors.toMap(BucketContents::id, bucket -> bucket));
     }
 
     /** Returns whether buckets are stored as plain arrays, so that the store returns them uncompressed. */
-    boolean isReadable() {
+    boolean isUncompressed() {
         return storesArrays;
     }
 
     private Stream<RawBsonDocument> find(Bson filter) {
         List<RawBsonDocument> found = new ArrayList<>();
-        mongo.execute(COLLECTION, all -> all.find(filter, RawBsonDocument.class).into(found));
+        mongo.execute(COLLECTION, collection -> collection.find(filter, RawBsonDocument.class).into(found));
         return found.stream();
     }
 
     private static String id(RawBsonDocument bucket) {
-        return bucket.getString(Fields.ID).getValue();
+        return bucket.getString(KanbanFields.ID).getValue();
     }
 
     /**
      * Decodes a stored bucket in any of its three formats.
      *
-     * @param search a quick filter on each kanban's bytes, which the old batch format ignores; null for none
+     * @param prefilter a quick filter on each kanban's bytes, which the old batch format ignores; null for none
      */
-    static List<RawKanban> read(RawBsonDocument found, @Nullable ByteSearch search) {
+    static List<RawKanban> read(RawBsonDocument bucket, @Nullable ByteSearch prefilter) {
         List<RawKanban> content = new ArrayList<>();
         try {
-            if (found.get(KANBAN) instanceof BsonArray array) {
+            if (bucket.get(KANBAN_FIELD) instanceof BsonArray array) {
                 // Iterate, because access by index would parse the array from its start each time.
                 for (BsonValue kanban : array) {
-                    split(((RawBsonDocument) kanban).getByteBuffer().asNIO(), search, content);
+                    split(((RawBsonDocument) kanban).getByteBuffer().asNIO(), prefilter, content);
                 }
-            } else if (found.get(BATCHES) instanceof BsonArray batches) {
-                return WholeBatches.read(batches);
+            } else if (bucket.get(BATCHES_FIELD) instanceof BsonArray batches) {
+                return LegacyBatchFormat.read(batches);
             } else {
-                split(inflate(found.getBinary(ZLIB).getData()), search, content);
+                split(inflate(bucket.getBinary(ZLIB_FIELD).getData()), prefilter, content);
             }
         } catch (IOException | DataFormatException e) {
-            log.warn("bucket {} of the log is damaged, and its kanban are left out: {}", id(found), e.getMessage());
+            log.warn("bucket {} of the log is damaged, and its kanban are left out: {}", id(bucket), e.getMessage());
         }
         return content;
     }
@@ -208,16 +208,16 @@ final class BucketContents {
      * Splits concatenated BSON documents by their length prefixes. Each is copied, so that it does not retain the whole
      * buffer.
      */
-    private static void split(ByteBuffer data, @Nullable ByteSearch search, List<RawKanban> content) {
-        for (int at = data.position(), length; at < data.limit(); at += length) {
-            length = data.getInt(at);
-            if (search == null || search.accepts(data.array(), at, at + length)) {
-                content.add(RawKanban.of(new RawBsonDocument(Arrays.copyOfRange(data.array(), at, at + length))));
+    private static void split(ByteBuffer data, @Nullable ByteSearch prefilter, List<RawKanban> content) {
+        for (int offset = data.position(), length; offset < data.limit(); offset += length) {
+            length = data.getInt(offset);
+            if (prefilter == null || prefilter.accepts(data.array(), offset, offset + length)) {
+                content.add(RawKanban.of(new RawBsonDocument(Arrays.copyOfRange(data.array(), offset, offset + length))));
             }
         }
     }
 
     void remove(String id) {
-        mongo.remove(query(where(Fields.ID).is(id)), COLLECTION);
+        mongo.remove(query(where(KanbanFields.ID).is(id)), COLLECTION);
     }
 }

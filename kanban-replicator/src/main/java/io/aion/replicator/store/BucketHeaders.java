@@ -31,9 +31,9 @@ import org.springframework.data.mongodb.core.query.Query;
 final class BucketHeaders {
 
     /** The size of the first page. Most searches end within a few buckets, so pages start small and grow. */
-    static final int FIRST_PAGE = 8;
+    static final int FIRST_PAGE_SIZE = 8;
 
-    private static final int MAX_PAGE = 512;
+    private static final int MAX_PAGE_SIZE = 512;
 
     private static final String SERVICES = "services";
     private static final String FLOWS = "flows";
@@ -50,68 +50,68 @@ final class BucketHeaders {
 
     void prepare() {
         IndexOperations indexes = mongo.indexOps(Bucket.class);
-        indexes.createIndex(new Index(FLOWS, Direction.ASC).on(Fields.ID, Direction.ASC));
-        indexes.createIndex(new Index(SERVICES, Direction.ASC).on(Fields.ID, Direction.ASC));
+        indexes.createIndex(new Index(FLOWS, Direction.ASC).on(KanbanFields.ID, Direction.ASC));
+        indexes.createIndex(new Index(SERVICES, Direction.ASC).on(KanbanFields.ID, Direction.ASC));
         indexes.createIndex(new Index(LINKS, Direction.ASC).sparse());
-        indexes.createIndex(new Index(SECTIONS, Direction.ASC).on(Fields.ID, Direction.ASC));
+        indexes.createIndex(new Index(SECTIONS, Direction.ASC).on(KanbanFields.ID, Direction.ASC));
     }
 
-    boolean newestFirst(Selection selection, Predicate<Bucket> visitor) {
-        return visit(filter(selection), selection, true, visitor);
+    boolean newestFirst(LogSelection selection, Predicate<Bucket> visitor) {
+        return visit(toCriteria(selection), selection, true, visitor);
     }
 
-    Stream<Bucket> newestFirst(Selection selection) {
-        return stream(filter(selection), selection, true);
+    Stream<Bucket> newestFirst(LogSelection selection) {
+        return stream(toCriteria(selection), selection, true);
     }
 
     /**
      * Returns the buckets with this {@link LogSection} key, newest first. A null key selects the buckets from releases
      * without sections.
      */
-    Stream<Bucket> ofSection(@Nullable String key, Selection times) {
-        return stream(where(SECTIONS).is(key), times, true);
+    Stream<Bucket> findBySection(@Nullable String key, LogSelection timeRange) {
+        return stream(where(SECTIONS).is(key), timeRange, true);
     }
 
     /**
      * Returns the buckets with late kanban that were measured before the given time and sent after it. An empty key
      * stands for all sections.
      */
-    Stream<Bucket> sentLate(String key, long micros) {
+    Stream<Bucket> findSentLate(String sectionKey, long micros) {
         Criteria filter =
-                where(SECTIONS).is(LogSection.LATE + key).and("lateFrom").lt(micros / 1_000);
-        return stream(filter, Selection.ALL.since(micros), true);
+                where(SECTIONS).is(LogSection.LATE_KEY + sectionKey).and("lateFrom").lt(micros / 1_000);
+        return stream(filter, LogSelection.ALL.since(micros), true);
     }
 
-    boolean oldestFirst(Selection selection, Predicate<Bucket> visitor) {
-        return visit(filter(selection), selection, false, visitor);
+    boolean visitOldestFirst(LogSelection selection, Predicate<Bucket> visitor) {
+        return visit(toCriteria(selection), selection, false, visitor);
     }
 
     /** Visits the buckets that may contain kanban of the given flows. No bucket is visited twice. */
-    boolean ofFlows(Collection<String> flows, Predicate<Bucket> visitor) {
+    boolean visitByFlows(Collection<String> flows, Predicate<Bucket> visitor) {
         Set<String> visited = new HashSet<>();
-        Predicate<Bucket> once = bucket -> !visited.add(bucket.id()) || visitor.test(bucket);
+        Predicate<Bucket> visitOnce = bucket -> !visited.add(bucket.id()) || visitor.test(bucket);
         // Query each key separately, so that the index provides the order.
         // The argument false means oldest first.
-        return keys(flows).stream().allMatch(key -> visit(where(FLOWS).is(key), Selection.ALL, false, once));
+        return flowKeys(flows).stream().allMatch(key -> visit(where(FLOWS).is(key), LogSelection.ALL, false, visitOnce));
     }
 
     /**
      * Returns the buckets of the given flows with one query. Their number is limited, but only an endless flow reaches
      * the limit.
      */
-    List<Bucket> someOfFlows(Collection<String> flows) {
-        Criteria filter = oneOf(FLOWS, keys(flows));
-        return ShrinkingQuery.run(MAX_PAGE, max -> read(filter, Sort.unsorted(), max));
+    List<Bucket> findByFlows(Collection<String> flows) {
+        Criteria filter = oneOf(FLOWS, flowKeys(flows));
+        return ShrinkingQuery.run(MAX_PAGE_SIZE, pageLimit -> read(filter, Sort.unsorted(), pageLimit));
     }
 
     /** Visits the buckets with kanban that have one of the IDs as a parent other than their first. */
-    boolean linkedTo(Collection<String> ids, Predicate<Bucket> visitor) {
-        return visit(oneOf(LINKS, ids), Selection.ALL, false, visitor);
+    boolean visitLinkedTo(Collection<String> parentIds, Predicate<Bucket> visitor) {
+        return visit(oneOf(LINKS, parentIds), LogSelection.ALL, false, visitor);
     }
 
     /** Returns the next headers in the order of their IDs. */
     List<Bucket> pageAfter(String id) {
-        return ShrinkingQuery.run(MAX_PAGE, max -> read(where(Fields.ID).gt(id), Sort.by(Fields.ID), max));
+        return ShrinkingQuery.run(MAX_PAGE_SIZE, pageLimit -> read(where(KanbanFields.ID).gt(id), Sort.by(KanbanFields.ID), pageLimit));
     }
 
     /** Returns the store's estimate of the number of headers. */
@@ -124,7 +124,7 @@ final class BucketHeaders {
     }
 
     void remove(String id) {
-        mongo.remove(query(where(Fields.ID).is(id)), Bucket.class);
+        mongo.remove(query(where(KanbanFields.ID).is(id)), Bucket.class);
     }
 
     /** Matches any of the values. Uses plain equality for a single value, because every database handles that best. */
@@ -134,7 +134,7 @@ final class BucketHeaders {
                 : where(field).in(values);
     }
 
-    private static List<Object> keys(Collection<String> flows) {
+    private static List<Object> flowKeys(Collection<String> flows) {
         return flows.stream().map(Bucket::flowKey).distinct().toList();
     }
 
@@ -142,7 +142,7 @@ final class BucketHeaders {
      * Builds the header filter for a selection. A condition on several services is left out, because the embedded store
      * would sort all buckets of those services in memory.
      */
-    private static Criteria filter(Selection selection) {
+    private static Criteria toCriteria(LogSelection selection) {
         Criteria inRange = where("from").lt(selection.to());
         if (!selection.flow().isEmpty()) {
             return inRange.and(FLOWS).is(Bucket.flowKey(selection.flow()));
@@ -152,38 +152,38 @@ final class BucketHeaders {
                 : inRange;
     }
 
-    private boolean visit(Criteria filter, Selection times, boolean newestFirst, Predicate<Bucket> visitor) {
-        return stream(filter, times, newestFirst).allMatch(visitor);
+    private boolean visit(Criteria filter, LogSelection timeRange, boolean newestFirst, Predicate<Bucket> visitor) {
+        return stream(filter, timeRange, newestFirst).allMatch(visitor);
     }
 
     /** Streams the matching headers, and fetches each page lazily. */
-    private Stream<Bucket> stream(Criteria filter, Selection times, boolean newestFirst) {
-        Sort order = Sort.by(newestFirst ? Direction.DESC : Direction.ASC, Fields.ID);
+    private Stream<Bucket> stream(Criteria filter, LogSelection timeRange, boolean newestFirst) {
+        Sort order = Sort.by(newestFirst ? Direction.DESC : Direction.ASC, KanbanFields.ID);
         // Each page continues after the previous page's last ID. A short page is the last one. Page.NONE both starts
         // and ends the sequence.
-        UnaryOperator<Page> next = previous -> {
+        UnaryOperator<Page> nextPage = previous -> {
             if (previous.buckets().size() < previous.limit()) {
                 return Page.NONE;
             }
-            boolean first = previous.buckets().isEmpty();
+            boolean isFirstPage = previous.buckets().isEmpty();
             // The time range bounds the IDs. After the first page, the last ID read replaces the bound from which the
             // search started.
-            Criteria rest = where(Fields.ID)
+            Criteria remaining = where(KanbanFields.ID)
                     .gt(
-                            first || newestFirst
-                                    ? Bucket.firstId(times.from())
+                            isFirstPage || newestFirst
+                                    ? Bucket.lowerIdBound(timeRange.from())
                                     : previous.buckets().getLast().id())
                     .lt(
-                            first || !newestFirst
-                                    ? Bucket.endId(times.to())
+                            isFirstPage || !newestFirst
+                                    ? Bucket.upperIdBound(timeRange.to())
                                     : previous.buckets().getLast().id())
                     .andOperator(filter);
             // Pages grow fourfold, but only to a quarter of the maximum size, because a search that stops early wastes
             // the rest of its last page.
-            int size = Math.clamp(4L * previous.limit(), FIRST_PAGE, MAX_PAGE / 4);
-            return ShrinkingQuery.run(size, max -> new Page(read(rest, order, max), max));
+            int size = Math.clamp(4L * previous.limit(), FIRST_PAGE_SIZE, MAX_PAGE_SIZE / 4);
+            return ShrinkingQuery.run(size, pageLimit -> new Page(read(remaining, order, pageLimit), pageLimit));
         };
-        return Stream.iterate(next.apply(Page.NONE), page -> !page.buckets().isEmpty(), next)
+        return Stream.iterate(nextPage.apply(Page.NONE), page -> !page.buckets().isEmpty(), nextPage)
                 .flatMap(page -> page.buckets().stream());
     }
 

@@ -27,30 +27,30 @@ import org.jspecify.annotations.Nullable;
 final class BucketScan {
 
     /** The maximum number of buckets per query. Batches start small and grow, because most scans are short. */
-    private static final int MOST_AT_ONCE = 64;
+    private static final int MAX_BATCH_SIZE = 64;
 
     /**
      * A bucket to read.
      *
-     * @param latest an upper bound for the times of the relevant kanban in this bucket and in all following ones
-     * @param late whether the bucket is read for its late kanban, instead of for the others
+     * @param latestMicros an upper bound for the times of the relevant kanban in this bucket and in all following ones
+     * @param isLate whether the bucket is read for its late kanban, instead of for the others
      */
-    private record Candidate(long latest, String id, long bytes, boolean late) {}
+    private record Candidate(long latestMicros, String id, long bytes, boolean isLate) {}
 
-    private static final Comparator<Candidate> NEWEST_FIRST = Comparator.comparingLong(Candidate::latest)
+    private static final Comparator<Candidate> NEWEST_FIRST = Comparator.comparingLong(Candidate::latestMicros)
             .thenComparing(Candidate::id)
-            .thenComparing(Candidate::late)
+            .thenComparing(Candidate::isLate)
             .reversed();
 
-    private final Selection times;
+    private final LogSelection timeRange;
     private final LogScan scan;
     private int batchSize;
 
     /** The next bucket of each list, with the rest of that list. */
     private final TreeMap<Candidate, Iterator<Candidate>> heads = new TreeMap<>(NEWEST_FIRST);
 
-    BucketScan(Selection times, LogScan scan) {
-        this.times = times;
+    BucketScan(LogSelection timeRange, LogScan scan) {
+        this.timeRange = timeRange;
         this.scan = scan;
     }
 
@@ -59,49 +59,49 @@ final class BucketScan {
      * bucket meanwhile, that second copy is skipped.
      */
     void run(List<RawKanban> inMemory, BucketHeaders headers, BucketContents contents) {
-        Set<String> offered = inMemory.stream().map(RawKanban::id).collect(Collectors.toSet());
+        Set<String> inMemoryIds = inMemory.stream().map(RawKanban::id).collect(Collectors.toSet());
         // A negative section number means that the kanban has no metadata. The measurement time is set only for late
         // kanban.
-        offer(
+        passToScan(
                 inMemory,
-                one -> one.section().number() >= 0
-                        && (one.at() < times.to() || one.section().measured() != null));
-        List<String> sections = scan.sections();
+                kanban -> kanban.section().number() >= 0
+                        && (kanban.at() < timeRange.to() || kanban.section().lateMeasuredMillis() != null));
+        List<String> sections = scan.sectionKeys();
         // A scan without sections reads all buckets. The key null selects the buckets of older releases.
-        merge(sections.isEmpty() ? headers.newestFirst(times) : headers.ofSection(null, times));
-        sections.forEach(key -> merge(headers.ofSection(key, times)));
+        addBucketList(sections.isEmpty() ? headers.newestFirst(timeRange) : headers.findBySection(null, timeRange));
+        sections.forEach(key -> addBucketList(headers.findBySection(key, timeRange)));
         // As LogScan specifies, late kanban are read only for the first section. The key "" means all sections.
-        advance(headers.sentLate(sections.isEmpty() ? "" : sections.getFirst(), times.to())
+        queueNext(headers.findSentLate(sections.isEmpty() ? "" : sections.getFirst(), timeRange.to())
                 .map(bucket -> new Candidate(
                         Objects.requireNonNull(bucket.lateTo()) * 1_000, bucket.id(), bucket.bytes(), true))
                 .sorted(NEWEST_FIRST)
                 .iterator());
-        ByteSearch texts = new ByteSearch(scan.texts());
+        ByteSearch prefilter = new ByteSearch(scan.searchTexts());
         for (var batch = nextBatch(contents); !batch.isEmpty(); ) {
             // The store reads the next batch while this thread inflates the current one.
-            var next = ForkJoinTask.adapt(() -> nextBatch(contents)).fork();
+            var prefetch = ForkJoinTask.adapt(() -> nextBatch(contents)).fork();
             for (Candidate bucket : batch.keySet()) {
-                if (!scan.continuesAt(bucket.latest() / 1_000)) {
+                if (!scan.shouldContinue(bucket.latestMicros() / 1_000)) {
                     return;
                 }
                 // A bucket can come up twice: once for its late kanban, and once for the others.
-                offer(
+                passToScan(
                         batch.get(bucket) instanceof RawBsonDocument stored
-                                ? BucketContents.read(stored, texts)
+                                ? BucketContents.read(stored, prefilter)
                                 : List.of(),
-                        one -> bucket.late() == (one.at() >= times.to()) && !offered.contains(one.id()));
+                        kanban -> bucket.isLate() == (kanban.at() >= timeRange.to()) && !inMemoryIds.contains(kanban.id()));
             }
-            batch = next.join();
+            batch = prefetch.join();
         }
     }
 
-    private void merge(Stream<Bucket> buckets) {
-        advance(buckets.map(one -> new Candidate(one.latest(), one.id(), one.bytes(), false))
+    private void addBucketList(Stream<Bucket> buckets) {
+        queueNext(buckets.map(bucket -> new Candidate(bucket.latestMicros(), bucket.id(), bucket.bytes(), false))
                 .iterator());
     }
 
     /** Queues a list's next bucket. Skips a bucket that is already queued from another list. */
-    private void advance(Iterator<Candidate> list) {
+    private void queueNext(Iterator<Candidate> list) {
         while (list.hasNext()) {
             if (heads.putIfAbsent(list.next(), list) == null) {
                 return;
@@ -115,22 +115,22 @@ final class BucketScan {
      */
     private Map<Candidate, @Nullable RawBsonDocument> nextBatch(BucketContents contents) {
         Map<Candidate, @Nullable RawBsonDocument> batch = new LinkedHashMap<>();
-        batchSize = Math.clamp(2L * batchSize, 8, contents.isReadable() ? 8 : MOST_AT_ONCE);
+        batchSize = Math.clamp(2L * batchSize, 8, contents.isUncompressed() ? 8 : MAX_BATCH_SIZE);
         for (long bytes = 0; batch.size() < batchSize && bytes < Bucket.MAX_BYTES && !heads.isEmpty(); ) {
             var newest = heads.pollFirstEntry();
             batch.put(newest.getKey(), null);
             bytes += newest.getKey().bytes();
-            advance(newest.getValue());
+            queueNext(newest.getValue());
         }
         var stored = contents.fetch(batch.keySet().stream().map(Candidate::id).toList());
         batch.replaceAll((bucket, _) -> stored.get(bucket.id()));
         return batch;
     }
 
-    private void offer(List<RawKanban> kanban, Predicate<RawKanban> wanted) {
-        for (RawKanban one : kanban.reversed()) {
-            if (scan.wants(one.service()) && wanted.test(one)) {
-                scan.add(StoredKanban.of(one));
+    private void passToScan(List<RawKanban> batch, Predicate<RawKanban> filter) {
+        for (RawKanban kanban : batch.reversed()) {
+            if (scan.acceptsService(kanban.service()) && filter.test(kanban)) {
+                scan.add(StoredKanban.of(kanban));
             }
         }
     }

@@ -32,10 +32,10 @@ final class BucketSearch {
     }
 
     /** Adds the newest matches before a cursor to the page. */
-    void newest(Selection selection, PageCursor before, PageCollector page) {
-        Selection upTo = before.at() == Long.MAX_VALUE ? selection : selection.before(before.at() + 1);
-        headers.newestFirst(upTo, withDeadline(bucket -> {
-            if (!page.wants(bucket.latest())) {
+    void findNewest(LogSelection selection, PageCursor before, PageCollector page) {
+        LogSelection upToCursor = before.at() == Long.MAX_VALUE ? selection : selection.before(before.at() + 1);
+        headers.newestFirst(upToCursor, withDeadline(bucket -> {
+            if (!page.mayInclude(bucket.latestMicros())) {
                 return false;
             }
             page.addAll(contents.get(bucket.id()), selection, before);
@@ -44,52 +44,52 @@ final class BucketSearch {
     }
 
     /** Adds the matching kanban of the given flows. */
-    void ofFlows(Set<String> flows, Predicate<RawKanban> wanted, MatchCollector matches) {
-        headers.ofFlows(
-                flows, bucket -> add(bucket, kanban -> flows.contains(kanban.flow()) && wanted.test(kanban), matches));
+    void findByFlows(Set<String> flows, Predicate<RawKanban> filter, MatchCollector matches) {
+        headers.visitByFlows(
+                flows, bucket -> collectMatches(bucket, kanban -> flows.contains(kanban.flow()) && filter.test(kanban), matches));
     }
 
     /** Adds the kanban with the given IDs. Reads the selected headers newest first, until all IDs are found. */
-    void byId(Set<String> ids, Selection within, MatchCollector matches) {
-        int[] hashes = Bucket.hashes(ids);
-        if (!ids.stream().allMatch(matches::has)) {
+    void findByIds(Set<String> ids, LogSelection selection, MatchCollector matches) {
+        int[] hashes = Bucket.sortedHashes(ids);
+        if (!ids.stream().allMatch(matches::contains)) {
             // Continue if the bucket has none of the IDs, or if the collector has room and some IDs are still missing.
             headers.newestFirst(
-                    within,
-                    withDeadline(bucket -> !bucket.mayHaveAny(hashes)
-                            || (add(bucket, kanban -> ids.contains(kanban.id()), matches)
-                                    && !ids.stream().allMatch(matches::has))));
+                    selection,
+                    withDeadline(bucket -> !bucket.mayContainAny(hashes)
+                            || (collectMatches(bucket, kanban -> ids.contains(kanban.id()), matches)
+                                    && !ids.stream().allMatch(matches::contains))));
         }
     }
 
     /** Adds the kanban with these ids, which belong to these flows. */
-    void byId(Set<String> ids, Collection<String> flows, MatchCollector matches) {
-        int[] hashes = Bucket.hashes(ids);
-        headers.ofFlows(
+    void findByIds(Set<String> ids, Collection<String> flows, MatchCollector matches) {
+        int[] hashes = Bucket.sortedHashes(ids);
+        headers.visitByFlows(
                 flows,
-                bucket -> !bucket.mayHaveAny(hashes) || add(bucket, kanban -> ids.contains(kanban.id()), matches));
+                bucket -> !bucket.mayContainAny(hashes) || collectMatches(bucket, kanban -> ids.contains(kanban.id()), matches));
     }
 
     /** Returns those of the given IDs that are stored in a bucket of the given flows. */
     Set<String> storedIds(Set<String> ids, Collection<String> flows) {
-        int[] hashes = Bucket.hashes(ids);
-        Set<String> known = new HashSet<>();
-        headers.ofFlows(flows, bucket -> {
-            if (bucket.mayHaveAny(hashes)) {
+        int[] hashes = Bucket.sortedHashes(ids);
+        Set<String> foundIds = new HashSet<>();
+        headers.visitByFlows(flows, bucket -> {
+            if (bucket.mayContainAny(hashes)) {
                 contents.get(bucket.id()).stream()
                         .map(RawKanban::id)
                         .filter(ids::contains)
-                        .forEach(known::add);
+                        .forEach(foundIds::add);
             }
             return true;
         });
-        return known;
+        return foundIds;
     }
 
     /** Adds the kanban that have one of these IDs as a second or later parent. They may belong to other flows. */
-    void linkedTo(Set<String> ids, MatchCollector matches) {
-        headers.linkedTo(
-                ids, bucket -> add(bucket, kanban -> kanban.links().stream().anyMatch(ids::contains), matches));
+    void findLinkedTo(Set<String> ids, MatchCollector matches) {
+        headers.visitLinkedTo(
+                ids, bucket -> collectMatches(bucket, kanban -> kanban.links().stream().anyMatch(ids::contains), matches));
     }
 
     /**
@@ -97,15 +97,15 @@ final class BucketSearch {
      * minute too late.
      */
     Optional<Long> oldestTime() {
-        List<Long> first = new ArrayList<>();
-        headers.oldestFirst(
-                Selection.ALL, bucket -> first.add(bucket.from()) && first.size() < BucketHeaders.FIRST_PAGE);
-        return first.stream().min(Long::compare);
+        List<Long> startTimes = new ArrayList<>();
+        headers.visitOldestFirst(
+                LogSelection.ALL, bucket -> startTimes.add(bucket.from()) && startTimes.size() < BucketHeaders.FIRST_PAGE_SIZE);
+        return startTimes.stream().min(Long::compare);
     }
 
     /** Adds a bucket's matching kanban. Returns false if the collector has hit its limit, which ends the search. */
-    private boolean add(Bucket bucket, Predicate<RawKanban> wanted, MatchCollector matches) {
-        return matches.complete() && matches.addAll(contents.get(bucket.id()), wanted);
+    private boolean collectMatches(Bucket bucket, Predicate<RawKanban> filter, MatchCollector matches) {
+        return matches.isComplete() && matches.addAll(contents.get(bucket.id()), filter);
     }
 
     /** Wraps a visitor, so that a long search fails like a database query that times out. */

@@ -29,25 +29,25 @@ final class BucketWriter {
      * A write is small if it is below both of these limits. Small writes are appended to the open bucket, because a
      * quiet device would otherwise have one bucket per kanban.
      */
-    private static final int SMALL_KANBAN = 64;
+    private static final int SMALL_WRITE_KANBAN = 64;
 
-    private static final int SMALL_BYTES = 32 << 10;
+    private static final int SMALL_WRITE_BYTES = 32 << 10;
 
     private final BucketHeaders headers;
     private final BucketContents contents;
 
     /** The totals include the headers up to this ID. */
-    private String countedUpTo = "";
+    private String lastCountedId = "";
 
     /** The totals of kanban and bytes. They are maintained incrementally, because reading all headers takes seconds. */
-    private long kanban;
+    private long totalKanban;
 
-    private long bytes;
+    private long totalBytes;
 
     /**
      * The number of headers that the store should report while the totals are valid, or -1 if they must be recounted.
      */
-    private long buckets = -1;
+    private long expectedHeaderCount = -1;
 
     /** The bucket to which small writes are appended. */
     private @Nullable Bucket openBucket;
@@ -58,169 +58,169 @@ final class BucketWriter {
     }
 
     /** Adds the kanban that no bucket has yet, and returns their number. */
-    int add(List<RawKanban> all) {
-        Map<String, RawKanban> fresh = new LinkedHashMap<>();
-        all.forEach(one -> fresh.putIfAbsent(one.id(), one));
-        fresh.keySet().removeAll(storedIds(all));
+    int add(List<RawKanban> batch) {
+        Map<String, RawKanban> newById = new LinkedHashMap<>();
+        batch.forEach(kanban -> newById.putIfAbsent(kanban.id(), kanban));
+        newById.keySet().removeAll(storedIds(batch));
         // A section is a hash of a machine's name. Grouping by it lets a query for one machine read fewer buckets.
-        Collection<List<RawKanban>> groups = Bucket.groupBySection(fresh.values());
+        Collection<List<RawKanban>> groups = Bucket.groupBySection(newById.values());
         groups.stream().map(Bucket::partition).flatMap(List::stream).forEach(content -> {
             // Do not append readings that were just grouped by section, because that would mix them again.
-            boolean separated =
-                    groups.size() > 1 && content.getFirst().section().reading();
-            if (!separated
-                    && content.size() < SMALL_KANBAN
-                    && content.stream().mapToInt(RawKanban::size).sum() < SMALL_BYTES) {
+            boolean isSectionGroup =
+                    groups.size() > 1 && content.getFirst().section().isReading();
+            if (!isSectionGroup
+                    && content.size() < SMALL_WRITE_KANBAN
+                    && content.stream().mapToInt(RawKanban::sizeBytes).sum() < SMALL_WRITE_BYTES) {
                 append(content);
             } else {
                 put(Bucket.newId(content.getLast().at()), content);
             }
         });
-        return fresh.size();
+        return newById.size();
     }
 
     /** Adds sorted kanban to the open bucket, or opens a new one if they do not fit its size or time range. */
-    private void append(List<RawKanban> more) {
-        Bucket before = openBucket;
+    private void append(List<RawKanban> additions) {
+        Bucket bucket = openBucket;
         openBucket = null;
-        if (before == null
-                || before.count() + more.size() > Bucket.MAX_KANBAN
-                || before.bytes() > SMALL_BYTES
-                || more.getFirst().at() < before.from()
-                || more.getLast().at() > before.latest()) {
-            openBucket = put(Bucket.newId(more.getFirst().at() + Bucket.SPAN), more);
+        if (bucket == null
+                || bucket.count() + additions.size() > Bucket.MAX_KANBAN
+                || bucket.bytes() > SMALL_WRITE_BYTES
+                || additions.getFirst().at() < bucket.from()
+                || additions.getLast().at() > bucket.latestMicros()) {
+            openBucket = put(Bucket.newId(additions.getFirst().at() + Bucket.MAX_SPAN_MICROS), additions);
             return;
         }
-        List<RawKanban> all = new ArrayList<>(contents.get(before.id()));
-        all.addAll(more);
-        all.sort(Comparator.comparingLong(RawKanban::at));
-        count(before, -1);
-        openBucket = put(before.id(), all);
+        List<RawKanban> combined = new ArrayList<>(contents.get(bucket.id()));
+        combined.addAll(additions);
+        combined.sort(Comparator.comparingLong(RawKanban::at));
+        adjustTotals(bucket, -1);
+        openBucket = put(bucket.id(), combined);
     }
 
     private Bucket put(String id, List<RawKanban> content) {
         byte[] compressed = BucketContents.compress(content);
         Bucket header = Bucket.of(id, content, compressed.length);
         headers.put(header);
-        count(header, 1);
+        adjustTotals(header, 1);
         contents.put(id, content, compressed);
         return header;
     }
 
     /** Invalidates the totals after a failed write, which may have been partly applied. */
     void invalidateTotals() {
-        buckets = -1;
+        expectedHeaderCount = -1;
         openBucket = null;
     }
 
     /** Returns the IDs in all buckets that may contain any of the given kanban, repairing inconsistent headers. */
-    Set<String> storedIds(List<RawKanban> all) {
-        Set<String> known = new HashSet<>();
-        if (all.isEmpty()) {
-            return known;
+    Set<String> storedIds(List<RawKanban> batch) {
+        Set<String> foundIds = new HashSet<>();
+        if (batch.isEmpty()) {
+            return foundIds;
         }
-        int[] hashes = Bucket.hashes(all.stream().map(RawKanban::id).toList());
+        int[] hashes = Bucket.sortedHashes(batch.stream().map(RawKanban::id).toList());
         for (Bucket bucket :
-                headers.someOfFlows(all.stream().map(RawKanban::flow).toList())) {
-            if (bucket.mayHaveAny(hashes)) {
+                headers.findByFlows(batch.stream().map(RawKanban::flow).toList())) {
+            if (bucket.mayContainAny(hashes)) {
                 List<RawKanban> content = contents.get(bucket.id());
-                content.forEach(one -> known.add(one.id()));
+                content.forEach(kanban -> foundIds.add(kanban.id()));
                 // Does nothing unless a crash has left the header's count different from the content.
                 rewrite(bucket, content, content);
             }
         }
-        return known;
+        return foundIds;
     }
 
     /** Removes the kanban with these ids, which belong to these flows. Returns how many were there. */
     long remove(Set<String> ids, Collection<String> flows) {
-        int[] hashes = Bucket.hashes(ids);
-        long[] removed = {0};
-        headers.ofFlows(flows, bucket -> {
-            removed[0] +=
-                    bucket.mayHaveAny(hashes) ? remove(bucket, one -> ids.contains(one.id()), Integer.MAX_VALUE) : 0;
+        int[] hashes = Bucket.sortedHashes(ids);
+        long[] removedCount = {0};
+        headers.visitByFlows(flows, bucket -> {
+            removedCount[0] +=
+                    bucket.mayContainAny(hashes) ? remove(bucket, kanban -> ids.contains(kanban.id()), Integer.MAX_VALUE) : 0;
             return true;
         });
-        return removed[0];
+        return removedCount[0];
     }
 
     /**
      * Removes up to {@code limit} of the oldest selected kanban, and returns their number. A bucket that is removed
      * entirely is not read.
      *
-     * @param except the IDs of the kanban to keep
-     * @param enough the number of removed kanban after which the method stops at the end of a bucket. Up to
+     * @param excludedIds the IDs of the kanban to keep
+     * @param targetCount the number of removed kanban after which the method stops at the end of a bucket. Up to
      *     {@code limit} may be removed to reach that end, because splitting a bucket is expensive
      */
-    int removeOldest(Selection selection, Set<String> except, int enough, int limit) {
-        int[] spared = Bucket.hashes(except);
-        int[] removed = {0};
+    int removeOldest(LogSelection selection, Set<String> excludedIds, int targetCount, int limit) {
+        int[] excludedHashes = Bucket.sortedHashes(excludedIds);
+        int[] removedCount = {0};
         if (limit > 0) {
-            headers.oldestFirst(selection, bucket -> {
-                int left = limit - removed[0];
-                if (bucket.count() <= left && selection.covers(bucket) && !bucket.mayHaveAny(spared)) {
+            headers.visitOldestFirst(selection, bucket -> {
+                int remaining = limit - removedCount[0];
+                if (bucket.count() <= remaining && selection.covers(bucket) && !bucket.mayContainAny(excludedHashes)) {
                     drop(bucket);
-                    removed[0] += bucket.count();
+                    removedCount[0] += bucket.count();
                 } else {
-                    removed[0] += remove(bucket, one -> selection.matches(one) && !except.contains(one.id()), left);
+                    removedCount[0] += remove(bucket, kanban -> selection.matches(kanban) && !excludedIds.contains(kanban.id()), remaining);
                 }
-                return removed[0] < enough;
+                return removedCount[0] < targetCount;
             });
         }
-        return removed[0];
+        return removedCount[0];
     }
 
     /**
      * Adds one page of headers to the totals. Returns the totals once they include all headers, and otherwise empty.
      *
      * @param verify whether to restart the count if the number of headers is unexpected, as after a crash of the store
-     * @param buffered the number of kanban that are not in a bucket yet
+     * @param bufferedCount the number of kanban that are not in a bucket yet
      */
-    Optional<LogSize> countMore(boolean verify, int buffered) {
-        long reported = verify ? headers.estimatedCount() : buckets;
-        if (reported != buckets) {
-            countedUpTo = "";
-            kanban = 0;
-            bytes = 0;
-            buckets = reported;
+    Optional<LogSize> countNextPage(boolean verify, int bufferedCount) {
+        long reportedHeaderCount = verify ? headers.estimatedCount() : expectedHeaderCount;
+        if (reportedHeaderCount != expectedHeaderCount) {
+            lastCountedId = "";
+            totalKanban = 0;
+            totalBytes = 0;
+            expectedHeaderCount = reportedHeaderCount;
         }
-        List<Bucket> uncounted = headers.pageAfter(countedUpTo);
+        List<Bucket> uncounted = headers.pageAfter(lastCountedId);
         for (Bucket bucket : uncounted) {
-            countedUpTo = bucket.id();
-            kanban += bucket.count();
-            bytes += bucket.bytes();
+            lastCountedId = bucket.id();
+            totalKanban += bucket.count();
+            totalBytes += bucket.bytes();
         }
-        return uncounted.isEmpty() ? Optional.of(new LogSize(kanban + buffered, bytes)) : Optional.empty();
+        return uncounted.isEmpty() ? Optional.of(new LogSize(totalKanban + bufferedCount, totalBytes)) : Optional.empty();
     }
 
     private int remove(Bucket bucket, Predicate<RawKanban> filter, int limit) {
         List<RawKanban> content = contents.get(bucket.id());
-        Set<String> removed = new HashSet<>(
+        Set<String> removedIds = new HashSet<>(
                 content.stream().filter(filter).limit(limit).map(RawKanban::id).toList());
         rewrite(
                 bucket,
                 content,
-                content.stream().filter(one -> !removed.contains(one.id())).toList());
-        return removed.size();
+                content.stream().filter(kanban -> !removedIds.contains(kanban.id())).toList());
+        return removedIds.size();
     }
 
     /**
      * Rewrites a bucket with only the remaining kanban. Does nothing if the content and its header already match them.
      */
-    private void rewrite(Bucket bucket, List<RawKanban> content, List<RawKanban> kept) {
-        if (kept.size() == content.size() && kept.size() == bucket.count()) {
+    private void rewrite(Bucket bucket, List<RawKanban> content, List<RawKanban> remaining) {
+        if (remaining.size() == content.size() && remaining.size() == bucket.count()) {
             return;
         }
-        if (kept.isEmpty()) {
+        if (remaining.isEmpty()) {
             drop(bucket);
         } else {
             openBucket = null;
-            byte[] compressed = BucketContents.compress(kept);
-            contents.put(bucket.id(), kept, compressed);
-            Bucket header = Bucket.of(bucket.id(), kept, compressed.length);
+            byte[] compressed = BucketContents.compress(remaining);
+            contents.put(bucket.id(), remaining, compressed);
+            Bucket header = Bucket.of(bucket.id(), remaining, compressed.length);
             headers.put(header);
-            count(bucket, -1);
-            count(header, 1);
+            adjustTotals(bucket, -1);
+            adjustTotals(header, 1);
         }
     }
 
@@ -228,18 +228,18 @@ final class BucketWriter {
         openBucket = null;
         contents.remove(bucket.id());
         headers.remove(bucket.id());
-        count(bucket, -1);
+        adjustTotals(bucket, -1);
     }
 
     /**
-     * Adds a bucket to the totals (sign 1) or subtracts it (sign -1). A bucket after {@link #countedUpTo} changes only
-     * the header count, because {@link #countMore} will add its kanban and bytes later.
+     * Adds a bucket to the totals (sign 1) or subtracts it (sign -1). A bucket after {@link #lastCountedId} changes only
+     * the header count, because {@link #countNextPage} will add its kanban and bytes later.
      */
-    private void count(Bucket bucket, int sign) {
-        if (bucket.id().compareTo(countedUpTo) <= 0) {
-            kanban += (long) sign * bucket.count();
-            bytes += sign * bucket.bytes();
+    private void adjustTotals(Bucket bucket, int sign) {
+        if (bucket.id().compareTo(lastCountedId) <= 0) {
+            totalKanban += (long) sign * bucket.count();
+            totalBytes += sign * bucket.bytes();
         }
-        buckets += buckets < 0 ? 0 : sign;
+        expectedHeaderCount += expectedHeaderCount < 0 ? 0 : sign;
     }
 }

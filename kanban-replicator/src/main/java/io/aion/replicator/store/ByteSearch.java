@@ -15,18 +15,18 @@ final class ByteSearch {
      * Marks the byte pairs that occur in the texts. The search checks one pair every {@code stride} bytes. The stride
      * is one less than the length of the shortest text, so every occurrence of a text includes a checked pair.
      */
-    private final boolean[] pairs = new boolean[1 << 16];
+    private final boolean[] isPairInTexts = new boolean[1 << 16];
 
     private int stride = Integer.MAX_VALUE;
 
-    ByteSearch(List<String> wanted) {
-        texts = wanted.stream()
+    ByteSearch(List<String> searchTexts) {
+        texts = searchTexts.stream()
                 .map(text -> text.getBytes(StandardCharsets.UTF_8))
                 .toArray(byte[][]::new);
         for (byte[] text : texts) {
             stride = Math.min(stride, text.length - 1);
             for (int i = 0; i < text.length - 1; i++) {
-                pairs[pair(text, i)] = true;
+                isPairInTexts[pairIndex(text, i)] = true;
             }
         }
     }
@@ -37,8 +37,8 @@ final class ByteSearch {
         if (data[to - 2] == 1 && data[to - 4] == 's') {
             return false;
         }
-        for (int at = from + stride; stride > 0 && at < to - 1; at += stride) {
-            if (pairs[pair(data, at)] && hasTextAround(data, at, to)) {
+        for (int offset = from + stride; stride > 0 && offset < to - 1; offset += stride) {
+            if (isPairInTexts[pairIndex(data, offset)] && hasTextAround(data, offset, to)) {
                 return true;
             }
         }
@@ -46,10 +46,10 @@ final class ByteSearch {
         return stride <= 0;
     }
 
-    /** Returns whether one of the texts starts within the stride that ends at {@code at}. */
-    private boolean hasTextAround(byte[] data, int at, int to) {
+    /** Returns whether one of the texts starts within the stride that ends at {@code offset}. */
+    private boolean hasTextAround(byte[] data, int offset, int to) {
         for (byte[] text : texts) {
-            for (int start = at - stride + 1; start <= at && start + text.length <= to; start++) {
+            for (int start = offset - stride + 1; start <= offset && start + text.length <= to; start++) {
                 for (int i = text.length - 1; data[start + i] == text[i]; i--) {
                     if (i == 0) {
                         return true;
@@ -61,7 +61,7 @@ final class ByteSearch {
     }
 
     /** Returns a 16-bit index for the two bytes at the offset. */
-    private static int pair(byte[] bytes, int at) {
-        return (char) ((bytes[at] << 8) ^ bytes[at + 1]);
+    private static int pairIndex(byte[] bytes, int offset) {
+        return (char) ((bytes[offset] << 8) ^ bytes[offset + 1]);
     }
 }

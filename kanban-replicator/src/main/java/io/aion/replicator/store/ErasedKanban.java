@@ -36,10 +36,10 @@ public final class ErasedKanban {
      */
     private static final int BATCH_SIZE = 100;
 
-    private static final String ERASURE = "erasure";
-    private static final String KANBAN = "kanban";
+    private static final String ERASURE_FIELD = "erasure";
+    private static final String KANBAN_FIELD = "kanban";
 
-    private static final String WAITS = "waits";
+    private static final String WAITS_FIELD = "waits";
 
     /**
      * The record of one erased kanban.
@@ -66,27 +66,27 @@ public final class ErasedKanban {
     /**
      * Durably records kanban as erased.
      *
-     * @param waiting the IDs of the kanban that stay in the log until their files can be deleted. Retention skips them,
+     * @param waitingIds the IDs of the kanban that stay in the log until their files can be deleted. Retention skips them,
      *     because only the log knows the names of those files
      * @throws DataAccessException if the store is unreachable; the call can safely be repeated
      */
-    public void remember(String erasure, Collection<Ref> refs, Set<String> waiting) {
+    public void markErased(String erasureId, Collection<Ref> refs, Set<String> waitingIds) {
         if (refs.isEmpty()) {
             return;
         }
         IndexOperations indexes = mongo.indexOps(Note.class);
-        indexes.createIndex(new Index(ERASURE, Direction.ASC).on(KANBAN, Direction.ASC));
-        indexes.createIndex(new Index(WAITS, Direction.ASC).sparse());
-        refs.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).forEach(batch -> write(erasure, batch, waiting));
+        indexes.createIndex(new Index(ERASURE_FIELD, Direction.ASC).on(KANBAN_FIELD, Direction.ASC));
+        indexes.createIndex(new Index(WAITS_FIELD, Direction.ASC).sparse());
+        refs.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).forEach(batch -> write(erasureId, batch, waitingIds));
     }
 
-    private void write(String erasure, List<Ref> refs, Set<String> waiting) {
+    private void write(String erasureId, List<Ref> refs, Set<String> waitingIds) {
         BulkOperations writes = mongo.bulkOps(BulkMode.ORDERED, Note.class);
         for (Ref ref : refs) {
             Note note = new Note(
-                    erasure + "/" + ref.id(), erasure, ref.id(), ref.flow(), waiting.contains(ref.id()) ? true : null);
+                    erasureId + "/" + ref.id(), erasureId, ref.id(), ref.flow(), waitingIds.contains(ref.id()) ? true : null);
             writes.replaceOne(
-                    query(where(Fields.ID).is(note.id())),
+                    query(where(KanbanFields.ID).is(note.id())),
                     note,
                     FindAndReplaceOptions.options().upsert());
         }
@@ -98,8 +98,8 @@ public final class ErasedKanban {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    Set<String> waiting() {
-        return mongo.find(query(where(WAITS).is(true)), Note.class).stream()
+    Set<String> waitingIds() {
+        return mongo.find(query(where(WAITS_FIELD).is(true)), Note.class).stream()
                 .map(Note::kanban)
                 .collect(Collectors.toSet());
     }
@@ -109,11 +109,11 @@ public final class ErasedKanban {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    public List<Ref> page(String erasure, String after, int limit) {
-        Query next = query(where(ERASURE).is(erasure).and(KANBAN).gt(after))
-                .with(Sort.by(KANBAN))
+    public List<Ref> findPage(String erasureId, String afterId, int limit) {
+        Query pageQuery = query(where(ERASURE_FIELD).is(erasureId).and(KANBAN_FIELD).gt(afterId))
+                .with(Sort.by(KANBAN_FIELD))
                 .limit(limit);
-        return mongo.find(next, Note.class).stream()
+        return mongo.find(pageQuery, Note.class).stream()
                 .map(note -> new Ref(note.kanban(), note.flow()))
                 .toList();
     }
@@ -123,7 +123,7 @@ public final class ErasedKanban {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    public void retainOnly(Collection<String> open) {
-        mongo.remove(query(where(ERASURE).nin(open)), Note.class);
+    public void retainOnly(Collection<String> openErasureIds) {
+        mongo.remove(query(where(ERASURE_FIELD).nin(openErasureIds)), Note.class);
     }
 }

@@ -5,6 +5,6 @@ import java.util.List;
 /**
  * The result of a query.
  *
- * @param complete false if the result was cut off by a limit
+ * @param isComplete false if the result was cut off by a limit
  */
-public record KanbanResult(List<StoredKanban> kanban, boolean complete) {}
+public record KanbanResult(List<StoredKanban> kanban, boolean isComplete) {}

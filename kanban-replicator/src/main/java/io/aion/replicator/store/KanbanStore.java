@@ -35,13 +35,13 @@ public final class KanbanStore implements AutoCloseable {
 
     private final StoreDatabase database;
     private final Duration queryTimeout;
-    private final long queryBytes;
+    private final long maxResultBytes;
     private final BucketHeaders headers;
     private final BucketContents contents;
-    private final BucketSearch buckets;
-    private final ErasedKanban erased;
+    private final BucketSearch bucketSearch;
+    private final ErasedKanban erasedKanban;
     private final LegacyKanbanCollection legacy;
-    private volatile boolean migrated;
+    private volatile boolean isMigrated;
 
     /**
      * Guards the fields below. The lock is fair, so that new kanban can be written between the steps of a long
@@ -52,31 +52,31 @@ public final class KanbanStore implements AutoCloseable {
     private final BucketWriter writer;
     private final PendingKanban pending = new PendingKanban();
     private @Nullable StoredPosition pendingPosition;
-    private int received;
-    private int added;
+    private int receivedSinceFlush;
+    private int addedSinceFlush;
 
     /**
      * Creates a store.
      *
      * @param database the database, which is closed together with the store
      * @param queryTimeout the time limit of a search
-     * @param queryBytes the maximum total size of the kanban in a result
+     * @param maxResultBytes the maximum total size of the kanban in a result
      */
-    public KanbanStore(StoreDatabase database, Duration queryTimeout, long queryBytes) {
+    public KanbanStore(StoreDatabase database, Duration queryTimeout, long maxResultBytes) {
         this.database = database;
         this.queryTimeout = queryTimeout;
-        this.queryBytes = queryBytes;
+        this.maxResultBytes = maxResultBytes;
         legacy = new LegacyKanbanCollection(database.template());
         headers = new BucketHeaders(database.template(), queryTimeout);
         contents = new BucketContents(database.template());
-        buckets = new BucketSearch(headers, contents, queryTimeout);
+        bucketSearch = new BucketSearch(headers, contents, queryTimeout);
         writer = new BucketWriter(headers, contents);
-        erased = new ErasedKanban(database);
+        erasedKanban = new ErasedKanban(database);
     }
 
     /** Returns the record of erased kanban. */
-    public ErasedKanban erased() {
-        return erased;
+    public ErasedKanban erasedKanban() {
+        return erasedKanban;
     }
 
     /** Creates any missing collections and indexes. */
@@ -87,13 +87,13 @@ public final class KanbanStore implements AutoCloseable {
 
     /** Returns the position up to which a stream has been persisted, or {@code null} if there is none yet. */
     public @Nullable LogPosition position(String stream) {
-        StoredPosition found = database.template().findById(stream, StoredPosition.class);
-        return found == null ? null : new LogPosition(found.offset(), found.entry());
+        StoredPosition stored = database.template().findById(stream, StoredPosition.class);
+        return stored == null ? null : new LogPosition(stored.offset(), stored.entry());
     }
 
     /** Records the position up to which a stream has been written. The next flush persists it after the kanban. */
-    public void position(String stream, LogPosition reached) {
-        locked(() -> pendingPosition = new StoredPosition(stream, reached.offset(), reached.id()));
+    public void position(String stream, LogPosition position) {
+        withLock(() -> pendingPosition = new StoredPosition(stream, position.offset(), position.id()));
     }
 
     /**
@@ -101,9 +101,9 @@ public final class KanbanStore implements AutoCloseable {
      * full and the caller must flush.
      */
     public boolean write(List<KanbanDocument> documents) {
-        return locked(() -> {
-            documents.forEach(one -> pending.add(one.raw()));
-            received += documents.size();
+        return withLock(() -> {
+            documents.forEach(document -> pending.add(document.raw()));
+            receivedSinceFlush += documents.size();
             return pending.isFull();
         });
     }
@@ -115,21 +115,21 @@ public final class KanbanStore implements AutoCloseable {
      * @return the numbers of new and duplicate kanban since the last call
      */
     public WriteCounts flush() {
-        return locked(() -> {
+        return withLock(() -> {
             storePending();
-            WriteCounts written = new WriteCounts(added, received - added);
-            added = 0;
-            received = 0;
-            return written;
+            WriteCounts counts = new WriteCounts(addedSinceFlush, receivedSinceFlush - addedSinceFlush);
+            addedSinceFlush = 0;
+            receivedSinceFlush = 0;
+            return counts;
         });
     }
 
     private void storePending() {
-        int fresh = writer.add(pending.all());
+        int newCount = writer.add(pending.snapshot());
         if (pendingPosition != null) {
             database.durableTemplate().save(pendingPosition);
         }
-        added += fresh;
+        addedSinceFlush += newCount;
         pendingPosition = null;
         pending.clear();
     }
@@ -139,21 +139,21 @@ public final class KanbanStore implements AutoCloseable {
      * {@code false} if none were left.
      */
     public boolean migrateBatch() {
-        return !migrated
-                && locked(() -> {
-                    List<RawKanban> oldest = legacy.oldestForBucket();
-                    migrated = oldest.isEmpty();
-                    if (!migrated) {
+        return !isMigrated
+                && withLock(() -> {
+                    List<RawKanban> oldest = legacy.readOldestBatch();
+                    isMigrated = oldest.isEmpty();
+                    if (!isMigrated) {
                         prepare();
                         writer.add(oldest);
                         legacy.remove(oldest);
                     }
-                    return !migrated;
+                    return !isMigrated;
                 });
     }
 
     /** Returns the newest matching kanban, newest first. */
-    public KanbanResult find(Selection selection, int limit) {
+    public KanbanResult find(LogSelection selection, int limit) {
         return find(selection, PageCursor.NEWEST, limit);
     }
 
@@ -161,10 +161,10 @@ public final class KanbanStore implements AutoCloseable {
      * Returns the matching kanban before the cursor, newest first. Paging skips no kanban, even while others are being
      * deleted.
      */
-    public KanbanResult find(Selection selection, PageCursor before, int limit) {
-        PageCollector page = new PageCollector(limit, queryBytes);
-        page.addAll(inMemory(), selection, before);
-        buckets.newest(selection, before, page);
+    public KanbanResult find(LogSelection selection, PageCursor before, int limit) {
+        PageCollector page = new PageCollector(limit, maxResultBytes);
+        page.addAll(readBuffer(), selection, before);
+        bucketSearch.findNewest(selection, before, page);
         return page.result();
     }
 
@@ -172,43 +172,43 @@ public final class KanbanStore implements AutoCloseable {
      * Passes kanban to a scan, without holding the lock. It includes those that were sent or measured before the end of
      * the time range.
      */
-    public void scan(Selection times, LogScan scan) {
-        new BucketScan(times, scan).run(inMemory(), headers, contents);
+    public void scan(LogSelection timeRange, LogScan scan) {
+        new BucketScan(timeRange, scan).run(readBuffer(), headers, contents);
     }
 
     /** Returns the kanban of the given flows, in no particular order. */
-    public KanbanResult ofFlows(Collection<String> flows, int limit) {
-        return ofFlows(Set.copyOf(flows), _ -> true, limit);
+    public KanbanResult findByFlows(Collection<String> flows, int limit) {
+        return findByFlows(Set.copyOf(flows), _ -> true, limit);
     }
 
-    /** Returns the kanban of the given flows that have one of {@code ids} as a parent. */
-    public KanbanResult childrenOf(Collection<String> ids, Collection<String> flows, int limit) {
-        Set<String> parents = Set.copyOf(ids);
-        return ofFlows(Set.copyOf(flows), kanban -> kanban.parents().stream().anyMatch(parents::contains), limit);
+    /** Returns the kanban of the given flows that have one of {@code parentIds} as a parent. */
+    public KanbanResult findChildren(Collection<String> parentIds, Collection<String> flows, int limit) {
+        Set<String> parents = Set.copyOf(parentIds);
+        return findByFlows(Set.copyOf(flows), kanban -> kanban.parents().stream().anyMatch(parents::contains), limit);
     }
 
-    private KanbanResult ofFlows(Set<String> flows, Predicate<RawKanban> wanted, int limit) {
-        MatchCollector matches = inMemory(kanban -> flows.contains(kanban.flow()) && wanted.test(kanban), limit);
-        buckets.ofFlows(flows, wanted, matches);
+    private KanbanResult findByFlows(Set<String> flows, Predicate<RawKanban> filter, int limit) {
+        MatchCollector matches = readBuffer(kanban -> flows.contains(kanban.flow()) && filter.test(kanban), limit);
+        bucketSearch.findByFlows(flows, filter, matches);
         return matches.result();
     }
 
     /**
      * Returns the kanban with the given IDs, in no particular order. For an old or unknown ID, the search reads all
-     * bucket headers that match {@code likely}.
+     * bucket headers that match {@code searchRange}.
      */
-    public KanbanResult byId(Collection<String> ids, Selection likely) {
-        Set<String> wanted = Set.copyOf(ids);
-        MatchCollector matches = inMemory(kanban -> wanted.contains(kanban.id()), ids.size());
-        buckets.byId(wanted, likely, matches);
+    public KanbanResult findByIds(Collection<String> ids, LogSelection searchRange) {
+        Set<String> idSet = Set.copyOf(ids);
+        MatchCollector matches = readBuffer(kanban -> idSet.contains(kanban.id()), ids.size());
+        bucketSearch.findByIds(idSet, searchRange, matches);
         return matches.result();
     }
 
     /** Returns the kanban with the given IDs and flows, in no particular order. */
-    public KanbanResult byRef(Collection<Ref> refs) {
+    public KanbanResult findByRefs(Collection<Ref> refs) {
         Set<String> ids = ids(refs);
-        MatchCollector matches = inMemory(kanban -> ids.contains(kanban.id()), refs.size());
-        buckets.byId(ids, flows(refs), matches);
+        MatchCollector matches = readBuffer(kanban -> ids.contains(kanban.id()), refs.size());
+        bucketSearch.findByIds(ids, flows(refs), matches);
         return matches.result();
     }
 
@@ -216,16 +216,16 @@ public final class KanbanStore implements AutoCloseable {
     public Set<String> storedIds(Collection<Ref> refs) {
         Set<String> ids = ids(refs);
         return Stream.concat(
-                        inMemory().stream().map(RawKanban::id).filter(ids::contains),
-                        buckets.storedIds(ids, flows(refs)).stream())
+                        readBuffer().stream().map(RawKanban::id).filter(ids::contains),
+                        bucketSearch.storedIds(ids, flows(refs)).stream())
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the kanban of any flow that have one of {@code ids} as a second or later parent. */
-    public KanbanResult linkedTo(Collection<String> ids, int limit) {
-        Set<String> parents = Set.copyOf(ids);
-        MatchCollector matches = inMemory(kanban -> kanban.links().stream().anyMatch(parents::contains), limit);
-        buckets.linkedTo(parents, matches);
+    /** Returns the kanban of any flow that have one of {@code parentIds} as a second or later parent. */
+    public KanbanResult findLinkedTo(Collection<String> parentIds, int limit) {
+        Set<String> parents = Set.copyOf(parentIds);
+        MatchCollector matches = readBuffer(kanban -> kanban.links().stream().anyMatch(parents::contains), limit);
+        bucketSearch.findLinkedTo(parents, matches);
         return matches.result();
     }
 
@@ -236,16 +236,16 @@ public final class KanbanStore implements AutoCloseable {
     public LogSize size() {
         // Only the first page verifies (true) that the totals still match the number of headers.
         Optional<LogSize> total =
-                afterMigration(() -> writer.countMore(true, inMemory().size()));
+                afterMigration(() -> writer.countNextPage(true, readBuffer().size()));
         while (total.isEmpty()) {
-            total = locked(() -> writer.countMore(false, inMemory().size()));
+            total = withLock(() -> writer.countNextPage(false, readBuffer().size()));
         }
         return total.get();
     }
 
     /** Returns the timestamp of the oldest kanban, or empty if the log is empty. */
     public Optional<Instant> oldestTime() {
-        return Stream.concat(inMemory().stream().map(RawKanban::at), buckets.oldestTime().stream())
+        return Stream.concat(readBuffer().stream().map(RawKanban::at), bucketSearch.oldestTime().stream())
                 .min(Long::compare)
                 .map(Micros::toInstant);
     }
@@ -265,36 +265,36 @@ public final class KanbanStore implements AutoCloseable {
      *
      * @return the number removed, which is below the limit if no more kanban match
      */
-    public long removeOldest(Selection selection, int limit) {
+    public long removeOldest(LogSelection selection, int limit) {
         return removeOldest(selection, limit, limit);
     }
 
     /**
-     * Removes the oldest matching kanban, at most {@code limit}. Stops at the end of a bucket once {@code enough}
+     * Removes the oldest matching kanban, at most {@code limit}. Stops at the end of a bucket once {@code targetCount}
      * kanban have been removed, because splitting a bucket is expensive.
      */
-    public long removeOldest(Selection selection, int enough, int limit) {
+    public long removeOldest(LogSelection selection, int targetCount, int limit) {
         return afterMigration(() -> {
-            Set<String> waiting = erased.waiting();
-            int removed = writer.removeOldest(selection, waiting, enough, limit);
-            if (removed < enough && pending.all().stream().anyMatch(selection::matches)) {
+            Set<String> waitingIds = erasedKanban.waitingIds();
+            int removedCount = writer.removeOldest(selection, waitingIds, targetCount, limit);
+            if (removedCount < targetCount && pending.snapshot().stream().anyMatch(selection::matches)) {
                 storePending();
-                removed += writer.removeOldest(selection, waiting, enough - removed, limit - removed);
+                removedCount += writer.removeOldest(selection, waitingIds, targetCount - removedCount, limit - removedCount);
             }
-            return removed;
+            return removedCount;
         });
     }
 
-    private MatchCollector inMemory(Predicate<RawKanban> wanted, int limit) {
-        MatchCollector matches = new MatchCollector(limit, queryBytes);
-        matches.addAll(inMemory(), wanted);
+    private MatchCollector readBuffer(Predicate<RawKanban> filter, int limit) {
+        MatchCollector matches = new MatchCollector(limit, maxResultBytes);
+        matches.addAll(readBuffer(), filter);
         return matches;
     }
 
-    private List<RawKanban> inMemory() {
+    private List<RawKanban> readBuffer() {
         return afterMigration(() -> {
             pending.dropDuplicates(writer::storedIds);
-            return pending.all();
+            return pending.snapshot();
         });
     }
 
@@ -302,21 +302,21 @@ public final class KanbanStore implements AutoCloseable {
      * Completes the migration to buckets, then runs the task under the lock. Throws {@link LogConvertingException} if the
      * migration takes too long.
      */
-    private <T> T afterMigration(Supplier<T> work) {
+    private <T> T afterMigration(Supplier<T> task) {
         long deadline = System.nanoTime() + queryTimeout.toNanos() / 2;
         while (migrateBatch()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new LogConvertingException();
             }
         }
-        return locked(work);
+        return withLock(task);
     }
 
     /**
      * Runs a task under the lock. The wait for the lock is limited, because while the database is unreachable, each
      * task holds the lock until its own timeout.
      */
-    private <T> T locked(Supplier<T> work) {
+    private <T> T withLock(Supplier<T> task) {
         try {
             if (!lock.tryLock(queryTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new DataAccessResourceFailureException("an earlier call still waits for the store");
@@ -326,7 +326,7 @@ public final class KanbanStore implements AutoCloseable {
             throw new DataAccessResourceFailureException("interrupted while waiting for the store", e);
         }
         try {
-            return work.get();
+            return task.get();
         } catch (DataAccessException e) {
             writer.invalidateTotals();
             throw e;

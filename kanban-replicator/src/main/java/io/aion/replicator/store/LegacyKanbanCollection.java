@@ -29,15 +29,15 @@ final class LegacyKanbanCollection {
     }
 
     /** Returns as many of the oldest kanban as fit into one bucket. */
-    List<RawKanban> oldestForBucket() {
+    List<RawKanban> readOldestBatch() {
         return ShrinkingQuery.run(Bucket.MAX_KANBAN, limit -> {
             List<RawKanban> oldest = new ArrayList<>();
             try (Stream<Document> found =
-                    mongo.stream(new Query().with(Sort.by(Fields.AT)).limit(limit), Document.class, COLLECTION)) {
+                    mongo.stream(new Query().with(Sort.by(KanbanFields.AT)).limit(limit), Document.class, COLLECTION)) {
                 Iterator<Document> documents = found.iterator();
                 for (long bytes = 0;
                         bytes < Bucket.MAX_BYTES && documents.hasNext();
-                        bytes += oldest.getLast().size()) {
+                        bytes += oldest.getLast().sizeBytes()) {
                     oldest.add(RawKanban.of(documents.next()));
                 }
             }
@@ -47,7 +47,7 @@ final class LegacyKanbanCollection {
 
     void remove(List<RawKanban> kanban) {
         mongo.remove(
-                query(where(Fields.ID).in(kanban.stream().map(RawKanban::id).toList())), TextId.class, COLLECTION);
+                query(where(KanbanFields.ID).in(kanban.stream().map(RawKanban::id).toList())), TextId.class, COLLECTION);
     }
 
     /** Maps the ID as a string. Otherwise Spring Data would convert an ID of 24 hexadecimal digits to an ObjectId. */

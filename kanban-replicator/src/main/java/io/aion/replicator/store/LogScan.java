@@ -9,19 +9,19 @@ public interface LogScan {
      * Returns the keys of the index partitions ({@link LogSection}) to read, or an empty list for all. Late kanban are
      * read only from the first partition in the list. They were measured within the time range, but sent after it.
      */
-    List<String> sections();
+    List<String> sectionKeys();
 
     /** Returns strings for prefiltering. Kanban that contain none of them need not be decoded. */
-    List<String> texts();
+    List<String> searchTexts();
 
     /** Returns whether the scan needs the kanban of this microservice. */
-    boolean wants(String service);
+    boolean acceptsService(String service);
 
     /**
      * Returns whether the scan should continue. The scan has already received all kanban that are newer than the given
      * time (epoch milliseconds).
      */
-    boolean continuesAt(long time);
+    boolean shouldContinue(long timeMillis);
 
     /** Processes one kanban. */
     void add(StoredKanban kanban);

@@ -12,30 +12,30 @@ import org.jspecify.annotations.Nullable;
  * therefore reads only the buckets of that machine's section. The keys are stored, so their meaning must not change.
  *
  * @param number the section, from the hash of the machine's name; -1 for a kanban without metadata
- * @param reading whether the kanban names a machine and is not about an alarm
- * @param alarm whether the kanban is about an alarm
- * @param measured the measurement time in epoch milliseconds if the kanban was sent late, and otherwise null
+ * @param isReading whether the kanban names a machine and is not about an alarm
+ * @param isAlarm whether the kanban is about an alarm
+ * @param lateMeasuredMillis the measurement time in epoch milliseconds if the kanban was sent late, and otherwise null
  */
 public record LogSection(
         int number,
-        boolean reading,
-        boolean alarm,
-        @Nullable Long measured) {
+        boolean isReading,
+        boolean isAlarm,
+        @Nullable Long lateMeasuredMillis) {
 
     /**
      * A kanban is late if it was sent more than this long after it was measured. The log is in send order, so a search
      * by measurement time needs extra keys to find late kanban.
      */
-    public static final long MARGIN = 60_000;
+    public static final long LATE_THRESHOLD_MILLIS = 60_000;
 
     /** The key of all kanban about alarms. */
-    public static final String ALARMS = "alarms";
+    public static final String ALARMS_KEY = "alarms";
 
     /** The number of sections. With more, the buckets would be smaller and compress much worse. */
     static final int COUNT = 8;
 
     /** The key of all late kanban, and the prefix of the key for the late kanban of one section. */
-    static final String LATE = "late";
+    static final String LATE_KEY = "late";
     static final LogSection NONE = new LogSection(-1, false, false, null);
 
     /** Returns the key of a machine's kanban. */
@@ -43,22 +43,22 @@ public record LogSection(
         return Integer.toString(numberOf(machine));
     }
 
-    /** Classifies a kanban that {@code service} sent at {@code micros}, in epoch microseconds. */
-    static LogSection of(Map<String, @Nullable Object> metadata, String service, String flow, long micros) {
+    /** Classifies a kanban that {@code service} sent at {@code sentMicros}, in epoch microseconds. */
+    static LogSection of(Map<String, @Nullable Object> metadata, String service, String flow, long sentMicros) {
         if (metadata.isEmpty()) {
             return NONE;
         }
-        long ownTime = TagValues.eventTime(metadata, flow, micros / 1_000);
+        long measuredMillis = TagValues.eventTime(metadata, flow, sentMicros / 1_000);
         // An operator's action, such as an acknowledgement, is also about an alarm.
-        boolean alarm = metadata.containsKey("aion-operator")
+        boolean isAlarm = metadata.containsKey("aion-operator")
                 || (metadata.get("alarm") instanceof Map<?, ?> fields && fields.containsKey("since"));
         // If the metadata identifies no machine, this yields the service's name.
         String machine = TagValues.groupName(metadata, LimitTable.MACHINE_FIELD, service);
         return new LogSection(
                 numberOf(machine),
-                !alarm && (metadata.containsKey("machine") || !machine.equals(service)),
-                alarm,
-                ownTime < micros / 1_000 - MARGIN ? ownTime : null);
+                !isAlarm && (metadata.containsKey("machine") || !machine.equals(service)),
+                isAlarm,
+                measuredMillis < sentMicros / 1_000 - LATE_THRESHOLD_MILLIS ? measuredMillis : null);
     }
 
     /**
@@ -67,8 +67,8 @@ public record LogSection(
      */
     Stream<String> keys() {
         return Stream.concat(
-                alarm ? Stream.of("" + number, ALARMS) : Stream.of("" + number),
-                measured == null ? Stream.empty() : Stream.of(LATE, LATE + number));
+                isAlarm ? Stream.of("" + number, ALARMS_KEY) : Stream.of("" + number),
+                lateMeasuredMillis == null ? Stream.empty() : Stream.of(LATE_KEY, LATE_KEY + number));
     }
 
     private static int numberOf(String machine) {

@@ -1,4 +1,4 @@
 package io.aion.replicator.store;
 
 /** The size of the kanban log: the number of kanban, and their stored bytes after compression. */
-public record LogSize(long kanban, long bytes) {}
+public record LogSize(long kanbanCount, long bytes) {}

@@ -10,9 +10,9 @@ final class MatchCollector {
 
     private final int limit;
     private final long maxBytes;
-    private final Map<String, StoredKanban> kanban = new LinkedHashMap<>();
+    private final Map<String, StoredKanban> matchesById = new LinkedHashMap<>();
     private long bytes;
-    private boolean complete = true;
+    private boolean isComplete = true;
 
     MatchCollector(int limit, long maxBytes) {
         this.limit = limit;
@@ -20,33 +20,33 @@ final class MatchCollector {
     }
 
     /** Adds a kanban. Returns {@code false} if a limit has been exceeded. */
-    private boolean add(StoredKanban next) {
-        if (complete && !kanban.containsKey(next.id())) {
-            bytes += next.storedSize();
+    private boolean add(StoredKanban kanban) {
+        if (isComplete && !matchesById.containsKey(kanban.id())) {
+            bytes += kanban.storedSize();
             // The first kanban is accepted even if it exceeds the size limit.
-            complete = kanban.size() < limit && (bytes <= maxBytes || kanban.isEmpty());
-            if (complete) {
-                kanban.put(next.id(), next);
+            isComplete = matchesById.size() < limit && (bytes <= maxBytes || matchesById.isEmpty());
+            if (isComplete) {
+                matchesById.put(kanban.id(), kanban);
             }
         }
-        return complete;
+        return isComplete;
     }
 
     /** Adds the kanban that match the predicate. Returns {@code false} if they exceed a limit. */
-    boolean addAll(List<RawKanban> batch, Predicate<RawKanban> wanted) {
-        return batch.stream().filter(wanted).allMatch(one -> add(StoredKanban.of(one)));
+    boolean addAll(List<RawKanban> batch, Predicate<RawKanban> filter) {
+        return batch.stream().filter(filter).allMatch(kanban -> add(StoredKanban.of(kanban)));
     }
 
-    boolean has(String id) {
-        return kanban.containsKey(id);
+    boolean contains(String id) {
+        return matchesById.containsKey(id);
     }
 
     /** Returns whether no kanban has been rejected because of a limit. */
-    boolean complete() {
-        return complete;
+    boolean isComplete() {
+        return isComplete;
     }
 
     KanbanResult result() {
-        return new KanbanResult(List.copyOf(kanban.values()), complete);
+        return new KanbanResult(List.copyOf(matchesById.values()), isComplete);
     }
 }

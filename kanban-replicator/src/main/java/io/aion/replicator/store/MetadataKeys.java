@@ -9,14 +9,14 @@ import io.aion.topology.Names;
  */
 public final class MetadataKeys {
 
-    private static final String EMPTY = "%";
+    private static final String ESCAPED_EMPTY_KEY = "%";
 
     private MetadataKeys() {}
 
     /** Returns the field name for a metadata key. */
     public static String escape(String key) {
         if (key.isEmpty()) {
-            return EMPTY;
+            return ESCAPED_EMPTY_KEY;
         }
         String name = key.replace("%", "%25").replace(".", "%2E").replace("\0", "%00");
         return name.startsWith("$") ? "%24" + name.substring(1) : name;
@@ -24,14 +24,14 @@ public final class MetadataKeys {
 
     /** Reverses {@link #escape}. Invalid escape sequences are left unchanged. */
     public static String unescape(String name) {
-        return name.equals(EMPTY) ? "" : Names.unescape(name);
+        return name.equals(ESCAPED_EMPTY_KEY) ? "" : Names.unescape(name);
     }
 
     /**
      * Converts a dot-separated path of metadata keys to a field path. A dot within a key must be written as
      * {@code %2E}.
      */
-    public static String path(String path) {
+    public static String toFieldPath(String path) {
         StringBuilder out = new StringBuilder();
         for (String key : path.split("\\.", -1)) {
             out.append(out.isEmpty() ? "" : ".").append(escape(unescape(key)));

@@ -16,7 +16,7 @@ final class PageCollector {
     private long bytes;
 
     /** The position of the oldest kanban that remained after an eviction; {@code null} if nothing has been evicted. */
-    private @Nullable PageCursor floor;
+    private @Nullable PageCursor lowerBound;
 
     PageCollector(int limit, long maxBytes) {
         this.limit = limit;
@@ -27,9 +27,9 @@ final class PageCollector {
      * Adds the matching kanban that are older than the cursor. A batch that is sorted oldest first needs the least
      * decoding.
      */
-    void addAll(List<RawKanban> batch, Selection selection, PageCursor before) {
+    void addAll(List<RawKanban> batch, LogSelection selection, PageCursor before) {
         for (RawKanban kanban : batch.reversed()) {
-            if (wants(kanban.at()) && kanban.cursor().compareTo(before) < 0 && selection.matches(kanban)) {
+            if (mayInclude(kanban.at()) && kanban.cursor().compareTo(before) < 0 && selection.matches(kanban)) {
                 add(kanban);
             }
         }
@@ -37,7 +37,7 @@ final class PageCollector {
 
     private void add(RawKanban kanban) {
         PageCursor cursor = kanban.cursor();
-        if ((floor != null && cursor.compareTo(floor) < 0) || page.containsKey(cursor)) {
+        if ((lowerBound != null && cursor.compareTo(lowerBound) < 0) || page.containsKey(cursor)) {
             return;
         }
         StoredKanban added = StoredKanban.of(kanban);
@@ -45,16 +45,16 @@ final class PageCollector {
         bytes += added.storedSize();
         while (page.size() > limit || (bytes > maxBytes && page.size() > 1)) {
             bytes -= page.pollFirstEntry().getValue().storedSize();
-            floor = page.firstKey();
+            lowerBound = page.firstKey();
         }
     }
 
     /** Returns whether a kanban with this timestamp could still belong to the page. */
-    boolean wants(long at) {
-        return floor == null || at >= floor.at();
+    boolean mayInclude(long timeMicros) {
+        return lowerBound == null || timeMicros >= lowerBound.at();
     }
 
     KanbanResult result() {
-        return new KanbanResult(List.copyOf(page.descendingMap().values()), floor == null);
+        return new KanbanResult(List.copyOf(page.descendingMap().values()), lowerBound == null);
     }
 }

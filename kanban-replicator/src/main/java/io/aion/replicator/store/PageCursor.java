@@ -7,7 +7,7 @@ import java.util.Comparator;
  * newest first. The ID is needed because several kanban can share a timestamp, for example when a device's clock has
  * not been set.
  *
- * @param at a timestamp in epoch microseconds, as defined by {@link Fields#AT}
+ * @param at a timestamp in epoch microseconds, as defined by {@link KanbanFields#AT}
  */
 public record PageCursor(long at, String id) implements Comparable<PageCursor> {
 

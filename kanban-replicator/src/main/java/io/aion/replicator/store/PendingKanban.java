@@ -18,29 +18,29 @@ final class PendingKanban {
 
     private final Map<String, RawKanban> byId = new LinkedHashMap<>();
     /** The kanban added since the last {@link #dropDuplicates}. */
-    private final List<RawKanban> unchecked = new ArrayList<>();
+    private final List<RawKanban> uncheckedKanban = new ArrayList<>();
 
     private long bytes;
 
     void add(RawKanban kanban) {
         if (byId.putIfAbsent(kanban.id(), kanban) == null) {
-            unchecked.add(kanban);
-            bytes += kanban.size();
+            uncheckedKanban.add(kanban);
+            bytes += kanban.sizeBytes();
         }
     }
 
     /**
      * Drops buffered kanban that are already stored. This requires a query, so it is deferred until a search.
      *
-     * @param stored a function that takes kanban, and returns the IDs of those that are already in a bucket
+     * @param findStoredIds a function that takes kanban, and returns the IDs of those that are already in a bucket
      */
-    void dropDuplicates(Function<List<RawKanban>, Set<String>> stored) {
-        byId.keySet().removeAll(stored.apply(unchecked));
-        unchecked.clear();
+    void dropDuplicates(Function<List<RawKanban>, Set<String>> findStoredIds) {
+        byId.keySet().removeAll(findStoredIds.apply(uncheckedKanban));
+        uncheckedKanban.clear();
     }
 
     /** Returns a copy of the buffer in stream order. */
-    List<RawKanban> all() {
+    List<RawKanban> snapshot() {
         return List.copyOf(byId.values());
     }
 
@@ -50,7 +50,7 @@ final class PendingKanban {
 
     void clear() {
         byId.clear();
-        unchecked.clear();
+        uncheckedKanban.clear();
         bytes = 0;
     }
 }

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A kanban's undecoded BSON document, with the few fields that searches need. Most kanban are never decoded further.
  *
- * @param at the timestamp, as defined by {@link Fields#AT}
+ * @param at the timestamp, as defined by {@link KanbanFields#AT}
  * @param hasLinks whether the kanban was produced from several kanban. Its links are the IDs of all these parents
  *     except the first
- * @param knownSection the precomputed result of {@link #section}, or null for a document that was read from the store
+ * @param precomputedSection the precomputed result of {@link #section}, or null for a document that was read from the store
  */
 record RawKanban(
         RawBsonDocument bson,
@@ -22,7 +22,7 @@ record RawKanban(
         String service,
         long at,
         boolean hasLinks,
-        @Nullable LogSection knownSection) {
+        @Nullable LogSection precomputedSection) {
 
     static final DocumentCodec CODEC = new DocumentCodec();
 
@@ -31,21 +31,21 @@ record RawKanban(
         return of(new RawBsonDocument(stored, CODEC));
     }
 
-    /** Extracts the search fields. Parsing stops at {@link Fields#AT}, because the other search fields precede it. */
+    /** Extracts the search fields. Parsing stops at {@link KanbanFields#AT}, because the other search fields precede it. */
     static RawKanban of(RawBsonDocument bson) {
         // The argument true reads only the search fields.
-        var head = BsonMaps.read(bson.getByteBuffer().asNIO(), true);
-        String id = StoredKanban.text(head, Fields.ID);
-        String flow = StoredKanban.text(head, Fields.FLOW);
-        String service = StoredKanban.text(head, Fields.SERVICE);
-        long at = StoredKanban.number(head, Fields.AT);
-        return new RawKanban(bson, id, flow, service, at, head.containsKey(Fields.LINKS), null);
+        var searchFields = BsonMaps.read(bson.getByteBuffer().asNIO(), true);
+        String id = StoredKanban.stringField(searchFields, KanbanFields.ID);
+        String flow = StoredKanban.stringField(searchFields, KanbanFields.FLOW);
+        String service = StoredKanban.stringField(searchFields, KanbanFields.SERVICE);
+        long at = StoredKanban.longField(searchFields, KanbanFields.AT);
+        return new RawKanban(bson, id, flow, service, at, searchFields.containsKey(KanbanFields.LINKS), null);
     }
 
     /** Returns the kanban's partition of the index, which lets a query read only the data of one machine. */
     LogSection section() {
-        return knownSection != null
-                ? knownSection
+        return precomputedSection != null
+                ? precomputedSection
                 : LogSection.of(StoredKanban.of(this).metadata(), service, flow, at);
     }
 
@@ -54,14 +54,14 @@ record RawKanban(
     }
 
     List<String> parents() {
-        return StoredKanban.texts(BsonMaps.read(bytes(), true), Fields.PARENTS);
+        return StoredKanban.stringListField(BsonMaps.read(bytes(), true), KanbanFields.PARENTS);
     }
 
     List<String> links() {
-        return hasLinks ? StoredKanban.texts(BsonMaps.read(bytes(), true), Fields.LINKS) : List.of();
+        return hasLinks ? StoredKanban.stringListField(BsonMaps.read(bytes(), true), KanbanFields.LINKS) : List.of();
     }
 
-    int size() {
+    int sizeBytes() {
         return bson.getByteBuffer().remaining();
     }
 
@@ -69,7 +69,7 @@ record RawKanban(
         return bson.getByteBuffer().asNIO();
     }
 
-    Document document() {
+    Document decode() {
         return bson.decode(CODEC);
     }
 }

@@ -7,7 +7,7 @@ import org.springframework.dao.DataAccessException;
 /** Shrinks queries to fit the embedded store, which rejects results larger than 16 MiB. */
 final class ShrinkingQuery {
 
-    private static final int TOO_LARGE = 292;
+    private static final int RESULT_TOO_LARGE_CODE = 292;
 
     private ShrinkingQuery() {}
 
@@ -21,7 +21,7 @@ final class ShrinkingQuery {
         try {
             return query.apply(limit);
         } catch (DataAccessException e) {
-            if (!(e.getCause() instanceof MongoException cause && cause.getCode() == TOO_LARGE) || limit <= 1) {
+            if (!(e.getCause() instanceof MongoException cause && cause.getCode() == RESULT_TOO_LARGE_CODE) || limit <= 1) {
                 throw e;
             }
             return run(Math.max(1, limit / 8), query);

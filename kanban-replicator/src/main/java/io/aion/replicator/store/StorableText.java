@@ -10,7 +10,7 @@ final class StorableText {
     private StorableText() {}
 
     /** Replaces each unpaired surrogate with U+FFFD, because UTF-8 can't encode it. */
-    static String storable(String text) {
+    static String sanitize(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
                 return LONE_SURROGATE.matcher(text).replaceAll("\uFFFD");

@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
  * A kanban read from the log. Times are in epoch microseconds. Missing values are 0 or empty.
  *
  * @param service the microservice that sent the kanban
- * @param number the instance number of the sender
+ * @param instanceNumber the instance number of the sender
  * @param key the connection key
- * @param at the timestamp that orders the log; see {@link Fields#AT}
+ * @param at the timestamp that orders the log; see {@link KanbanFields#AT}
  * @param entered when the handler that produced the kanban started
  * @param left when that handler returned
  * @param toDevice the remote device that the kanban itself addressed, or empty if it was routed by {@code services.yml}
  * @param toService the microservice that it was sent to directly, or empty if it was routed by {@code services.yml}
  * @param size the size of the body in bytes
  * @param foreign whether the body was not a kanban, and is stored in the metadata
- * @param bad the reason why the body was not stored, or empty if it was
+ * @param bodyError the reason why the body was not stored, or empty if it was
  */
 public record StoredKanban(
         String id,
         String flow,
         List<String> parents,
         String service,
-        int number,
+        int instanceNumber,
         String key,
         long at,
         long sent,
@@ -41,50 +41,50 @@ public record StoredKanban(
         Map<String, @Nullable Object> metadata,
         long size,
         boolean foreign,
-        String bad) {
+        String bodyError) {
 
     /** Returns the size of the body in bytes, or 0 if the body was not stored. */
     long storedSize() {
-        return bad.isEmpty() ? size : 0;
+        return bodyError.isEmpty() ? size : 0;
     }
 
     @SuppressWarnings("unchecked")
     static StoredKanban of(RawKanban raw) {
         Map<String, @Nullable Object> document = BsonMaps.read(raw.bytes(), false);
         return new StoredKanban(
-                String.valueOf(document.get(Fields.ID)),
-                text(document, Fields.FLOW),
-                texts(document, Fields.PARENTS),
-                text(document, Fields.SERVICE),
-                (int) number(document, Fields.NUMBER),
-                text(document, Fields.KEY),
-                number(document, Fields.AT),
-                number(document, Fields.SENT),
-                number(document, Fields.ENTERED),
-                number(document, Fields.LEFT),
-                text(document, Fields.DEVICE),
-                text(document, Fields.TO_DEVICE),
-                text(document, Fields.TO_SERVICE),
-                text(document, Fields.DATA_PATH),
-                texts(document, Fields.FILE_LIST),
-                Boolean.TRUE.equals(document.get(Fields.PRIOR_SUCCESS)),
-                text(document, Fields.START_AT),
-                text(document, Fields.FINISH_AT),
-                document.get(Fields.METADATA) instanceof Map<?, ?> map ? (Map<String, @Nullable Object>) map : Map.of(),
-                number(document, Fields.SIZE),
-                Boolean.TRUE.equals(document.get(Fields.FOREIGN)),
-                text(document, Fields.BAD));
+                String.valueOf(document.get(KanbanFields.ID)),
+                stringField(document, KanbanFields.FLOW),
+                stringListField(document, KanbanFields.PARENTS),
+                stringField(document, KanbanFields.SERVICE),
+                (int) longField(document, KanbanFields.NUMBER),
+                stringField(document, KanbanFields.KEY),
+                longField(document, KanbanFields.AT),
+                longField(document, KanbanFields.SENT),
+                longField(document, KanbanFields.ENTERED),
+                longField(document, KanbanFields.LEFT),
+                stringField(document, KanbanFields.DEVICE),
+                stringField(document, KanbanFields.TO_DEVICE),
+                stringField(document, KanbanFields.TO_SERVICE),
+                stringField(document, KanbanFields.DATA_PATH),
+                stringListField(document, KanbanFields.FILE_LIST),
+                Boolean.TRUE.equals(document.get(KanbanFields.PRIOR_SUCCESS)),
+                stringField(document, KanbanFields.START_AT),
+                stringField(document, KanbanFields.FINISH_AT),
+                document.get(KanbanFields.METADATA) instanceof Map<?, ?> map ? (Map<String, @Nullable Object>) map : Map.of(),
+                longField(document, KanbanFields.SIZE),
+                Boolean.TRUE.equals(document.get(KanbanFields.FOREIGN)),
+                stringField(document, KanbanFields.BAD));
     }
 
-    static String text(Map<String, ?> document, String field) {
+    static String stringField(Map<String, ?> document, String field) {
         return document.get(field) instanceof String text ? text : "";
     }
 
-    static long number(Map<String, ?> document, String field) {
+    static long longField(Map<String, ?> document, String field) {
         return document.get(field) instanceof Number number ? number.longValue() : 0;
     }
 
-    static List<String> texts(Map<String, ?> document, String field) {
+    static List<String> stringListField(Map<String, ?> document, String field) {
         if (!(document.get(field) instanceof List<?> list)) {
             return List.of();
         }

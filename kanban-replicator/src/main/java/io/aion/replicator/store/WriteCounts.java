@@ -4,6 +4,6 @@ package io.aion.replicator.store;
  * The result of writing kanban to the log.
  *
  * @param added the number of new kanban
- * @param known the number of kanban that were already stored
+ * @param duplicates the number of kanban that were already stored
  */
-public record WriteCounts(int added, int known) {}
+public record WriteCounts(int added, int duplicates) {}

@@ -68,17 +68,17 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
     }
 
     /** Returns whether the kanban was produced while handling another one. */
-    boolean handled() {
+    boolean isFromHandler() {
         return trail.entered() > 0;
     }
 
     /** Returns the start time in epoch microseconds. */
-    long start() {
-        return handled() ? trail.entered() : trail.sent();
+    long startMicros() {
+        return isFromHandler() ? trail.entered() : trail.sent();
     }
 
     /** Returns the end time in epoch microseconds. It is never before the start, even if the clock jumped. */
-    long end() {
-        return Math.max(start(), handled() ? trail.left() : trail.sent());
+    long endMicros() {
+        return Math.max(startMicros(), isFromHandler() ? trail.left() : trail.sent());
     }
 }

@@ -17,8 +17,8 @@ import tools.jackson.core.json.JsonFactory;
 final class OtlpJson {
 
     private static final JsonFactory JSON = new JsonFactory();
-    private static final int PRODUCER = 4;
-    private static final int CONSUMER = 5;
+    private static final int SPAN_KIND_PRODUCER = 4;
+    private static final int SPAN_KIND_CONSUMER = 5;
 
     private OtlpJson() {}
 
@@ -28,30 +28,30 @@ final class OtlpJson {
      * @param device the name of this device
      */
     static byte[] encode(List<KanbanSpan> spans, String device) {
-        Map<Source, List<KanbanSpan>> bySource = new LinkedHashMap<>();
+        Map<SourceInstance, List<KanbanSpan>> bySource = new LinkedHashMap<>();
         for (KanbanSpan span : spans) {
-            Source source = new Source(span.service(), span.trail().number());
+            SourceInstance source = new SourceInstance(span.service(), span.trail().number());
             bySource.computeIfAbsent(source, key -> new ArrayList<>()).add(span);
         }
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
             json.writeStartObject();
             json.writeArrayPropertyStart("resourceSpans");
-            bySource.forEach((source, group) -> resource(json, source, group, device));
+            bySource.forEach((source, group) -> writeResource(json, source, group, device));
             json.writeEndArray();
             json.writeEndObject();
         }
         return out.toByteArray();
     }
 
-    private static void resource(JsonGenerator json, Source source, List<KanbanSpan> spans, String device) {
+    private static void writeResource(JsonGenerator json, SourceInstance source, List<KanbanSpan> spans, String device) {
         json.writeStartObject();
         json.writeObjectPropertyStart("resource");
         json.writeArrayPropertyStart("attributes");
-        attribute(json, "service.name", source.service());
-        attribute(json, "service.namespace", "aion");
-        attribute(json, "service.instance.id", Names.instanceName(source.service(), source.number()));
-        attribute(json, "host.name", device);
+        writeAttribute(json, "service.name", source.service());
+        writeAttribute(json, "service.namespace", "aion");
+        writeAttribute(json, "service.instance.id", Names.instanceName(source.service(), source.number()));
+        writeAttribute(json, "host.name", device);
         json.writeEndArray();
         json.writeEndObject();
         json.writeArrayPropertyStart("scopeSpans");
@@ -60,14 +60,14 @@ final class OtlpJson {
         json.writeStringProperty("name", "io.aion.kanban");
         json.writeEndObject();
         json.writeArrayPropertyStart("spans");
-        spans.forEach(span -> span(json, span));
+        spans.forEach(span -> writeSpan(json, span));
         json.writeEndArray();
         json.writeEndObject();
         json.writeEndArray();
         json.writeEndObject();
     }
 
-    private static void span(JsonGenerator json, KanbanSpan span) {
+    private static void writeSpan(JsonGenerator json, KanbanSpan span) {
         List<String> parents = span.context().parents();
         json.writeStartObject();
         json.writeStringProperty("traceId", span.context().traceId());
@@ -75,23 +75,23 @@ final class OtlpJson {
         if (!parents.isEmpty()) {
             json.writeStringProperty("parentSpanId", parents.getFirst());
         }
-        json.writeStringProperty("name", (span.handled() ? "process " : "send ") + span.service());
-        json.writeNumberProperty("kind", span.handled() ? CONSUMER : PRODUCER);
-        json.writeStringProperty("startTimeUnixNano", nanos(span.start()));
-        json.writeStringProperty("endTimeUnixNano", nanos(span.end()));
+        json.writeStringProperty("name", (span.isFromHandler() ? "process " : "send ") + span.service());
+        json.writeNumberProperty("kind", span.isFromHandler() ? SPAN_KIND_CONSUMER : SPAN_KIND_PRODUCER);
+        json.writeStringProperty("startTimeUnixNano", formatAsNanos(span.startMicros()));
+        json.writeStringProperty("endTimeUnixNano", formatAsNanos(span.endMicros()));
         json.writeArrayPropertyStart("attributes");
-        attribute(json, "messaging.system", "rabbitmq");
-        attribute(json, "messaging.operation.type", span.handled() ? "process" : "send");
-        attribute(json, "messaging.message.id", span.trail().id());
-        attribute(json, "messaging.message.conversation_id", span.trail().flow());
-        attribute(json, "aion.connection_key", span.key());
+        writeAttribute(json, "messaging.system", "rabbitmq");
+        writeAttribute(json, "messaging.operation.type", span.isFromHandler() ? "process" : "send");
+        writeAttribute(json, "messaging.message.id", span.trail().id());
+        writeAttribute(json, "messaging.message.conversation_id", span.trail().flow());
+        writeAttribute(json, "aion.connection_key", span.key());
         json.writeEndArray();
         if (parents.size() > 1) {
             json.writeArrayPropertyStart("links");
-            for (String other : parents.subList(1, parents.size())) {
+            for (String parentSpanId : parents.subList(1, parents.size())) {
                 json.writeStartObject();
                 json.writeStringProperty("traceId", span.context().traceId());
-                json.writeStringProperty("spanId", other);
+                json.writeStringProperty("spanId", parentSpanId);
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -99,7 +99,7 @@ final class OtlpJson {
         json.writeEndObject();
     }
 
-    private static void attribute(JsonGenerator json, String key, String value) {
+    private static void writeAttribute(JsonGenerator json, String key, String value) {
         json.writeStartObject();
         json.writeStringProperty("key", key);
         json.writeObjectPropertyStart("value");
@@ -108,9 +108,9 @@ final class OtlpJson {
         json.writeEndObject();
     }
 
-    private static String nanos(long micros) {
+    private static String formatAsNanos(long micros) {
         return micros == 0 ? "0" : micros + "000";
     }
 
-    private record Source(String service, int number) {}
+    private record SourceInstance(String service, int number) {}
 }

@@ -39,63 +39,63 @@ final class AlarmScan implements LogScan {
     record LoggedAlarm(String id, String rule, long sent, long at, long measured, Map<String, Object> fields) {}
 
     private final Set<String> rules;
-    private final Set<String> fields;
+    private final Set<String> fieldPaths;
     private final long to;
     private final ScanBudget budget;
     private final List<LoggedAlarm> events = new ArrayList<>();
     /** The oldest time that this page covers: {@code from}, or a later time if the page ends early. */
-    private long reached;
+    private long pageStart;
 
-    AlarmScan(Set<String> rules, Set<String> fields, long from, long to, ScanBudget budget) {
+    AlarmScan(Set<String> rules, Set<String> fieldPaths, long from, long to, ScanBudget budget) {
         this.rules = rules;
-        this.fields = fields;
+        this.fieldPaths = fieldPaths;
         this.to = to;
         this.budget = budget;
-        reached = from;
+        pageStart = from;
     }
 
     @Override
-    public List<String> sections() {
-        return List.of(LogSection.ALARMS);
+    public List<String> sectionKeys() {
+        return List.of(LogSection.ALARMS_KEY);
     }
 
     @Override
-    public List<String> texts() {
+    public List<String> searchTexts() {
         // Every alarm kanban has a field with this name.
         return List.of("since");
     }
 
     @Override
-    public boolean wants(String service) {
+    public boolean acceptsService(String service) {
         return rules.contains(service);
     }
 
     @Override
-    public boolean continuesAt(long time) {
+    public boolean shouldContinue(long time) {
         // All kanban newer than this time have been received. End the page here if it is full or has taken too long. A
         // page must cover at least a millisecond, or the next page would start at the same place.
         if (time + 1 < to && (budget.isSliceOver() || events.size() >= MAX_EVENTS)) {
-            reached = Math.max(reached, time + 1);
+            pageStart = Math.max(pageStart, time + 1);
         }
-        return time >= reached && !rules.isEmpty();
+        return time >= pageStart && !rules.isEmpty();
     }
 
     @Override
     public void add(StoredKanban kanban) {
         long sent = kanban.at() / 1_000;
         if (sent < to && TagValues.has(kanban.metadata(), "alarm.since")) {
-            Map<String, Object> found = new HashMap<>();
-            fields.forEach(path -> found.computeIfAbsent(path, _ -> TagValues.valueAt(kanban.metadata(), path)));
+            Map<String, Object> values = new HashMap<>();
+            fieldPaths.forEach(path -> values.computeIfAbsent(path, _ -> TagValues.valueAt(kanban.metadata(), path)));
             // The flow ID is the ID of the kanban that started this chain of kanban, and contains its time.
-            long at = KanbanId.timestampMillis(kanban.flow()).orElse(sent);
+            long changedAt = KanbanId.timestampMillis(kanban.flow()).orElse(sent);
             events.add(new LoggedAlarm(
-                    kanban.id(), kanban.service(), sent, at, TagValues.eventTime(kanban.metadata(), "", 0), found));
+                    kanban.id(), kanban.service(), sent, changedAt, TagValues.eventTime(kanban.metadata(), "", 0), values));
         }
     }
 
     LoggedAlarms result(long oldest, long now) {
         // Kanban arrive only roughly in order, so some may be older than this page.
-        events.removeIf(one -> one.sent() < reached);
-        return new LoggedAlarms(events, reached, oldest, now);
+        events.removeIf(event -> event.sent() < pageStart);
+        return new LoggedAlarms(events, pageStart, oldest, now);
     }
 }

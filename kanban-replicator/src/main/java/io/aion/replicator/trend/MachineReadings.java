@@ -14,49 +14,49 @@ import java.util.List;
 final class MachineReadings {
 
     final String service;
-    private final String by;
-    private final String thing;
+    private final String groupField;
+    private final String groupValue;
     /** A text that every matching kanban contains, so that a scan need not decode the others. May be empty. */
     final String searchText;
 
     /** The machine of the first accepted reading; empty until then. */
-    private String machine = "";
+    private String selectedMachine = "";
 
     /**
      * Creates a selector.
      *
-     * @param by the metadata field that tells machines apart, such as {@code machine.name}
-     * @param thing the required value of the field named by {@code by}, or empty for any value
+     * @param groupField the metadata field that tells machines apart, such as {@code machine.name}
+     * @param groupValue the required value of the field named by {@code groupField}, or empty for any value
      */
-    MachineReadings(String service, String by, String thing) {
+    MachineReadings(String service, String groupField, String groupValue) {
         this.service = service;
-        this.by = by;
-        this.thing = thing;
+        this.groupField = groupField;
+        this.groupValue = groupValue;
         // Numbers and booleans are not stored as text, so a text search can't find them. For a name such as
         // connector/press1, search only for the machine's own part, press1.
-        searchText = thing.matches("[-0-9.]*|true|false") ? "" : MachineId.unitOf(thing);
+        searchText = groupValue.matches("[-0-9.]*|true|false") ? "" : MachineId.unitOf(groupValue);
     }
 
     /**
      * Returns the key of the {@link LogSection}, the partition of the log, that holds this machine's readings. The log
      * is partitioned by machine name. Without a name, the list is empty, which means all partitions.
      */
-    List<String> sections() {
-        return by.equals(LimitTable.MACHINE_FIELD) && !thing.isEmpty() ? List.of(LogSection.keyOf(thing)) : List.of();
+    List<String> sectionKeys() {
+        return groupField.equals(LimitTable.MACHINE_FIELD) && !groupValue.isEmpty() ? List.of(LogSection.keyOf(groupValue)) : List.of();
     }
 
     /** Returns whether the kanban is a reading of the selected machine. The first match selects the machine. */
-    boolean accepts(StoredKanban kanban) {
+    boolean accept(StoredKanban kanban) {
         if (kanban.metadata().size() <= (kanban.key().equals("online") ? 1 : 0)) {
             // An empty kanban, or a bare "online" notice, would look like a full reading without any tags.
             return false;
         }
-        if (!thing.isEmpty() && !thing.equals(TagValues.groupName(kanban.metadata(), by, service))) {
+        if (!groupValue.isEmpty() && !groupValue.equals(TagValues.groupName(kanban.metadata(), groupField, service))) {
             return false;
         }
         String sender = MachineId.of(kanban.metadata(), service);
-        machine = machine.isEmpty() ? sender : machine;
-        return machine.equals(sender);
+        selectedMachine = selectedMachine.isEmpty() ? sender : selectedMachine;
+        return selectedMachine.equals(sender);
     }
 
     /**
@@ -64,18 +64,18 @@ final class MachineReadings {
      * rule omits the name if all its readings come from one machine.
      */
     boolean isSubjectOf(StoredKanban alarm) {
-        String named = TagValues.groupName(alarm.metadata(), by, "");
-        return named.isEmpty()
-                || named.equals(thing)
-                || (thing.isEmpty() && (machine.isEmpty() || named.equals(machine)));
+        String alarmMachine = TagValues.groupName(alarm.metadata(), groupField, "");
+        return alarmMachine.isEmpty()
+                || alarmMachine.equals(groupValue)
+                || (groupValue.isEmpty() && (selectedMachine.isEmpty() || alarmMachine.equals(selectedMachine)));
     }
 
     String machine() {
-        return machine;
+        return selectedMachine;
     }
 
     /** Returns when the reading was measured, or else when its flow began, in epoch milliseconds. */
-    static long time(StoredKanban kanban) {
+    static long eventTimeMillis(StoredKanban kanban) {
         return TagValues.eventTime(kanban.metadata(), kanban.flow(), kanban.at() / 1_000);
     }
 }

@@ -10,15 +10,15 @@ final class ScanBudget {
     /**
      * The time after which a paged query returns, so that several users take turns and an abandoned query ends soon.
      */
-    private static final Duration SLICE = Duration.ofMillis(500);
+    private static final Duration TIME_SLICE = Duration.ofMillis(500);
 
-    private final long started = System.nanoTime();
+    private final long startNanos = System.nanoTime();
 
     boolean hasTimeLeft() {
-        return System.nanoTime() - started < TIME_LIMIT.toNanos();
+        return System.nanoTime() - startNanos < TIME_LIMIT.toNanos();
     }
 
     boolean isSliceOver() {
-        return System.nanoTime() - started > SLICE.toNanos();
+        return System.nanoTime() - startNanos > TIME_SLICE.toNanos();
     }
 }

@@ -20,7 +20,7 @@ final class TagScan implements LogScan {
     /** The maximum number of tags to collect, which equals the maximum size of a tag list. */
     private static final int MAX_TAGS = 5_000;
 
-    private static final int MAX_TEXT = 200;
+    private static final int MAX_VALUE_LENGTH = 200;
 
     /** The tags of one machine, sorted by name. */
     record MachineTags(String machine, long now, List<TagValue> tags) {}
@@ -37,8 +37,8 @@ final class TagScan implements LogScan {
     private final MachineReadings readings;
     private final BooleanSupplier hasTimeLeft;
     private final Map<String, TagValue> tags = new TreeMap<>();
-    private long newestFull;
-    private long newestPartial;
+    private long newestFullMillis;
+    private long newestPartialMillis;
 
     TagScan(MachineReadings readings, BooleanSupplier hasTimeLeft) {
         this.readings = readings;
@@ -46,17 +46,17 @@ final class TagScan implements LogScan {
     }
 
     @Override
-    public List<String> sections() {
-        return readings.sections();
+    public List<String> sectionKeys() {
+        return readings.sectionKeys();
     }
 
     @Override
-    public List<String> texts() {
+    public List<String> searchTexts() {
         return List.of(readings.searchText);
     }
 
     @Override
-    public boolean wants(String service) {
+    public boolean acceptsService(String service) {
         return service.equals(readings.service);
     }
 
@@ -65,26 +65,26 @@ final class TagScan implements LogScan {
      * back, because a source that is not a machine may spread its fields over several kanban.
      */
     @Override
-    public boolean continuesAt(long time) {
-        return hasTimeLeft.getAsBoolean() && time >= newestFull - (newestPartial > 0 ? 0 : LogSection.MARGIN);
+    public boolean shouldContinue(long time) {
+        return hasTimeLeft.getAsBoolean() && time >= newestFullMillis - (newestPartialMillis > 0 ? 0 : LogSection.LATE_THRESHOLD_MILLIS);
     }
 
     @Override
     public void add(StoredKanban kanban) {
-        if (!readings.accepts(kanban)) {
+        if (!readings.accept(kanban)) {
             return;
         }
-        long at = MachineReadings.time(kanban);
+        long readingTime = MachineReadings.eventTimeMillis(kanban);
         if (Boolean.TRUE.equals(TagValues.valueAt(kanban.metadata(), "machine.partial"))) {
-            newestPartial = Math.max(newestPartial, at);
+            newestPartialMillis = Math.max(newestPartialMillis, readingTime);
         } else {
-            newestFull = Math.max(newestFull, at);
+            newestFullMillis = Math.max(newestFullMillis, readingTime);
         }
         Map<String, @Nullable Object> metadata = kanban.metadata();
-        boolean offline = TagValues.valueAt(metadata, "machine.offline") != null;
+        boolean isOffline = TagValues.valueAt(metadata, "machine.offline") != null;
         BiConsumer<Object, @Nullable Object> addTag = (field, value) -> {
-            boolean faulty = TagValues.valueAt(metadata, "machine.faults." + field) != null;
-            add(field.toString(), value, at, offline ? "offline" : faulty ? "uncertain" : "good");
+            boolean isFaulty = TagValues.valueAt(metadata, "machine.faults." + field) != null;
+            add(field.toString(), value, readingTime, isOffline ? "offline" : isFaulty ? "uncertain" : "good");
         };
         metadata.forEach(addTag);
         // "machine.minor" holds the values that changed by less than their deadband.
@@ -97,18 +97,18 @@ final class TagScan implements LogScan {
      * Stores a value unless a newer one is known. A nested object becomes one tag per member, such as
      * {@code motor.speed}.
      */
-    private void add(String field, @Nullable Object value, long at, String quality) {
-        TagValue known = tags.get(field);
-        if (!TagValues.isTag(field) || (known == null ? tags.size() >= MAX_TAGS : known.at() >= at)) {
+    private void add(String field, @Nullable Object value, long readingTime, String quality) {
+        TagValue existing = tags.get(field);
+        if (!TagValues.isTag(field) || (existing == null ? tags.size() >= MAX_TAGS : existing.at() >= readingTime)) {
             return;
         }
         switch (value) {
-            case Map<?, ?> members -> members.forEach((name, inner) -> add(field + "." + name, inner, at, quality));
-            case null -> tags.put(field, new TagValue(field, null, at, quality.equals("offline") ? quality : "bad"));
+            case Map<?, ?> members -> members.forEach((name, memberValue) -> add(field + "." + name, memberValue, readingTime, quality));
+            case null -> tags.put(field, new TagValue(field, null, readingTime, quality.equals("offline") ? quality : "bad"));
             default -> {
                 String text = value.toString();
-                Object shown = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : value;
-                tags.put(field, new TagValue(field, shown, at, quality));
+                Object displayValue = text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : value;
+                tags.put(field, new TagValue(field, displayValue, readingTime, quality));
             }
         }
     }
@@ -118,9 +118,9 @@ final class TagScan implements LogScan {
      * reading, and so advances its timestamp.
      */
     MachineTags result(long now) {
-        tags.replaceAll((field, tag) -> tag.at() < newestFull
+        tags.replaceAll((field, tag) -> tag.at() < newestFullMillis
                 ? tag
-                : new TagValue(field, tag.value(), Math.max(tag.at(), newestPartial), tag.quality()));
+                : new TagValue(field, tag.value(), Math.max(tag.at(), newestPartialMillis), tag.quality()));
         return new MachineTags(readings.machine(), now, List.copyOf(tags.values()));
     }
 }

@@ -3,7 +3,7 @@ package io.aion.replicator.trend;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.LogScan;
 import io.aion.replicator.store.LogSection;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.rules.LimitTable;
 import io.aion.spring.ProblemException;
 import java.time.Clock;
@@ -25,12 +25,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class TrendController {
 
-    private static final Duration MAX_WAIT = Duration.ofSeconds(6);
+    private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(6);
     private static final Duration DEFAULT_SPAN = Duration.ofMinutes(30);
 
     private final KanbanStore store;
     private final Clock clock;
-    private final Semaphore permit = new Semaphore(1, true);
+    private final Semaphore queryPermit = new Semaphore(1, true);
 
     public TrendController(KanbanStore store, Clock clock) {
         this.store = store;
@@ -65,23 +65,23 @@ public final class TrendController {
             @RequestParam(defaultValue = "false") boolean exact,
             @RequestParam(defaultValue = "0") long step)
             throws InterruptedException {
-        long end = end(to);
+        long end = effectiveEnd(to);
         long start = from > 0 ? from : end - DEFAULT_SPAN.toMillis();
         if (start >= end) {
             throw ProblemException.badRequest(
                     "'from' must be before 'to' and in the past, in milliseconds since the epoch");
         }
         // Widen a requested step that would yield too many points.
-        long bounded = step <= 0 ? 0 : Math.max(step, (end - start) / (2 * TrendScan.MAX_POINTS));
+        long effectiveStep = step <= 0 ? 0 : Math.max(step, (end - start) / (2 * TrendScan.MAX_POINTS));
         var query = new TrendScan.TrendQuery(
-                field, start, end, hold, StringUtils.commaDelimitedListToSet(rules), exact, bounded);
-        Selection selection = rules.isEmpty() ? Selection.ALL.ofServices(Set.of(service)) : Selection.ALL;
+                field, start, end, hold, StringUtils.commaDelimitedListToSet(rules), exact, effectiveStep);
+        LogSelection selection = rules.isEmpty() ? LogSelection.ALL.ofServices(Set.of(service)) : LogSelection.ALL;
         // Scan somewhat beyond the end, because a reading is sent after it is measured.
-        return run(
+        return runScan(
                         selection,
-                        end + LogSection.MARGIN,
+                        end + LogSection.LATE_THRESHOLD_MILLIS,
                         budget -> new TrendScan(new MachineReadings(service, by, thing), query, budget))
-                .result(oldest(), clock.millis());
+                .result(oldestLogMillis(), clock.millis());
     }
 
     /**
@@ -100,11 +100,11 @@ public final class TrendController {
             @RequestParam(defaultValue = "0") long from,
             @RequestParam(defaultValue = "0") long to)
             throws InterruptedException {
-        long end = end(to);
+        long end = effectiveEnd(to);
         Set<String> names = StringUtils.commaDelimitedListToSet(rules);
         Set<String> paths = StringUtils.commaDelimitedListToSet(fields);
-        return run(Selection.ALL, end, budget -> new AlarmScan(names, paths, from, end, budget))
-                .result(oldest(), clock.millis());
+        return runScan(LogSelection.ALL, end, budget -> new AlarmScan(names, paths, from, end, budget))
+                .result(oldestLogMillis(), clock.millis());
     }
 
     /**
@@ -122,34 +122,34 @@ public final class TrendController {
             @RequestParam(defaultValue = "") String thing,
             @RequestParam(defaultValue = "0") long to)
             throws InterruptedException {
-        return run(
-                        Selection.ALL.ofServices(Set.of(service)),
-                        end(to) + LogSection.MARGIN,
+        return runScan(
+                        LogSelection.ALL.ofServices(Set.of(service)),
+                        effectiveEnd(to) + LogSection.LATE_THRESHOLD_MILLIS,
                         budget -> new TagScan(new MachineReadings(service, by, thing), budget::hasTimeLeft))
                 .result(clock.millis());
     }
 
-    private long oldest() {
+    private long oldestLogMillis() {
         return store.oldestTime().orElse(clock.instant()).toEpochMilli();
     }
 
-    private long end(long to) {
+    private long effectiveEnd(long to) {
         return to > 0 ? Math.min(to, clock.millis()) : clock.millis();
     }
 
-    private <T extends LogScan> T run(Selection selection, long end, Function<ScanBudget, T> newScan)
+    private <T extends LogScan> T runScan(LogSelection selection, long endMillis, Function<ScanBudget, T> scanFactory)
             throws InterruptedException {
-        if (!permit.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!queryPermit.tryAcquire(PERMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw ProblemException.unavailable("too many trends are being read; ask again in a moment");
         }
         try {
-            T scan = newScan.apply(new ScanBudget());
-            store.scan(selection.before(end * 1_000), scan);
+            T scan = scanFactory.apply(new ScanBudget());
+            store.scan(selection.before(endMillis * 1_000), scan);
             return scan;
         } catch (DataAccessException e) {
             throw ProblemException.unavailable("the kanban log does not answer; ask again later");
         } finally {
-            permit.release();
+            queryPermit.release();
         }
     }
 }

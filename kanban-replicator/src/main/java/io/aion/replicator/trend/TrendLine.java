@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class TrendLine {
 
     /** The shortest pause that counts as a gap. Shorter pauses are normal, because kanban may arrive in bursts. */
-    private static final long MIN_GAP = 5_000;
+    private static final long MIN_GAP_MILLIS = 5_000;
 
     /**
      * One reading of a tag.
@@ -34,7 +34,7 @@ final class TrendLine {
             boolean unchanged,
             @Nullable String state) {
 
-        Trend.Point point(long time, boolean gap) {
+        Trend.Point toPoint(long time, boolean gap) {
             return new Trend.Point(time, value, value, value, gap, 1, state);
         }
     }
@@ -43,33 +43,33 @@ final class TrendLine {
 
     /**
      * Converts samples to points. A reading without a number causes a gap in the line. A long pause between readings
-     * also causes a gap. A pause is long if it exceeds {@code hold}, or three times the median pause if {@code hold} is
-     * 0, but never below {@link #MIN_GAP}.
+     * also causes a gap. A pause is long if it exceeds {@code maxSilence}, or three times the median pause if {@code maxSilence} is
+     * 0, but never below {@link #MIN_GAP_MILLIS}.
      *
      * @param samples the readings, oldest first and all before {@code to}
-     * @param hold how long a source that sends only changes may be silent; 0 for other sources
-     * @param continued whether the line continues an earlier one, so that its first point may follow a gap
+     * @param maxSilence how long a source that sends only changes may be silent; 0 for other sources
+     * @param isContinuation whether the line continues an earlier one, so that its first point may follow a gap
      */
-    static List<Trend.Point> toPoints(List<Sample> samples, long from, long to, long hold, boolean continued) {
-        long maxPause = Math.max(MIN_GAP, hold > 0 ? hold : 3 * medianPause(samples));
+    static List<Trend.Point> toPoints(List<Sample> samples, long from, long to, long maxSilence, boolean isContinuation) {
+        long maxPause = Math.max(MIN_GAP_MILLIS, maxSilence > 0 ? maxSilence : 3 * medianPause(samples));
         List<Trend.Point> points = new ArrayList<>();
-        Sample last = new Sample(from, Double.NaN, false, null);
+        Sample previous = new Sample(from, Double.NaN, false, null);
         // An extra sample without a value at `to` closes the line.
-        for (Sample next : Stream.concat(samples.stream(), Stream.of(new Sample(to, Double.NaN, false, null)))
+        for (Sample sample : Stream.concat(samples.stream(), Stream.of(new Sample(to, Double.NaN, false, null)))
                 .toList()) {
-            Sample current = next.unchanged() ? new Sample(next.at(), last.value(), false, last.state()) : next;
-            boolean connected = Double.isFinite(last.value()) && next.at() - last.at() <= maxPause;
+            Sample current = sample.unchanged() ? new Sample(sample.at(), previous.value(), false, previous.state()) : sample;
+            boolean isConnected = Double.isFinite(previous.value()) && sample.at() - previous.at() <= maxPause;
             // A value from before the range still holds at its start.
-            if (hold > 0 && connected && last.at() < from && next.at() > from) {
-                points.add(last.point(from, false));
+            if (maxSilence > 0 && isConnected && previous.at() < from && sample.at() > from) {
+                points.add(previous.toPoint(from, false));
             }
-            if (next.at() >= from && Double.isFinite(current.value())) {
-                points.add(current.point(next.at(), !connected && (continued || !points.isEmpty())));
-            } else if (hold > 0 && connected && next.at() > from) {
+            if (sample.at() >= from && Double.isFinite(current.value())) {
+                points.add(current.toPoint(sample.at(), !isConnected && (isContinuation || !points.isEmpty())));
+            } else if (maxSilence > 0 && isConnected && sample.at() > from) {
                 // Extend the held value to just before the gap or the end.
-                points.add(last.point(next.at() - 1, false));
+                points.add(previous.toPoint(sample.at() - 1, false));
             }
-            last = current;
+            previous = current;
         }
         return points;
     }
@@ -78,43 +78,43 @@ final class TrendLine {
      * Aggregates the points of each time step, normally into one point with minimum, mean and maximum. A gap within a
      * step moves to the step's start.
      */
-    static List<Trend.Point> downsampled(List<Trend.Point> points, long step) {
-        Map<Long, List<Trend.Point>> steps = points.stream()
+    static List<Trend.Point> downsample(List<Trend.Point> points, long step) {
+        Map<Long, List<Trend.Point>> pointsByStep = points.stream()
                 .collect(Collectors.groupingBy(point -> point.at() / step, TreeMap::new, Collectors.toList()));
-        List<Trend.Point> kept = new ArrayList<>();
-        steps.forEach((number, group) -> {
+        List<Trend.Point> result = new ArrayList<>();
+        pointsByStep.forEach((stepIndex, group) -> {
             Trend.Point first = group.getFirst();
-            Optional<Trend.Point> change = group.stream()
-                    .filter(one -> !Objects.equals(one.state(), first.state()))
+            Optional<Trend.Point> stateChange = group.stream()
+                    .filter(point -> !Objects.equals(point.state(), first.state()))
                     .findFirst();
-            if (change.isPresent()) {
+            if (stateChange.isPresent()) {
                 // The state changes in this step. Keep that change and the extremes, so that they stay visible.
                 Comparator<Trend.Point> byValue = Comparator.comparingDouble(Trend.Point::mean);
-                var wanted = List.of(
+                var significantPoints = List.of(
                         first,
-                        change.get(),
+                        stateChange.get(),
                         Collections.min(group, byValue),
                         Collections.max(group, byValue),
                         group.getLast());
-                group.stream().filter(wanted::contains).forEach(kept::add);
-            } else if (group.size() > 1 && !steps.containsKey(number + 1)) {
+                group.stream().filter(significantPoints::contains).forEach(result::add);
+            } else if (group.size() > 1 && !pointsByStep.containsKey(stepIndex + 1)) {
                 // The next step has no points, so the last value stays valid there. Keep that value as a separate
                 // point, because the mean would differ from it.
-                kept.addAll(List.of(merged(group.subList(0, group.size() - 1)), group.getLast()));
+                result.addAll(List.of(merge(group.subList(0, group.size() - 1)), group.getLast()));
             } else {
-                kept.add(merged(group));
+                result.add(merge(group));
             }
         });
-        return kept;
+        return result;
     }
 
-    private static Trend.Point merged(List<Trend.Point> group) {
+    private static Trend.Point merge(List<Trend.Point> group) {
         var values = group.stream().mapToDouble(Trend.Point::mean).summaryStatistics();
-        boolean gap = group.stream().anyMatch(Trend.Point::gap);
+        boolean hasGap = group.stream().anyMatch(Trend.Point::gap);
         Trend.Point first = group.getFirst();
         // Clamp the mean, because the sum of very large values overflows.
         double mean = Math.clamp(values.getAverage(), values.getMin(), values.getMax());
-        return new Trend.Point(first.at(), values.getMin(), mean, values.getMax(), gap, group.size(), first.state());
+        return new Trend.Point(first.at(), values.getMin(), mean, values.getMax(), hasGap, group.size(), first.state());
     }
 
     private static long medianPause(List<Sample> samples) {

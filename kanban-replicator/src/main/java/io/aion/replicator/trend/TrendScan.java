@@ -39,127 +39,127 @@ final class TrendScan implements LogScan {
     private static final int MAX_SAMPLES = 50_000;
 
     /** The sample limit of an {@code exact} query. */
-    private static final int MAX_EXACT = 5_000;
+    private static final int MAX_EXACT_SAMPLES = 5_000;
 
     private static final int MAX_EVENTS = 200;
     /** The maximum length of a state, which is a text or boolean value of the tag. */
-    private static final int MAX_STATE = 200;
+    private static final int MAX_STATE_LENGTH = 200;
 
     /**
-     * The number of extra samples to read from before {@link #reached}. They show the usual interval between readings,
+     * The number of extra samples to read from before {@link #coveredFrom}. They show the usual interval between readings,
      * which is needed to detect a gap at the start of a page.
      */
-    private static final int LEAD_SAMPLES = 4;
+    private static final int LOOKBACK_SAMPLES = 4;
 
     /**
      * The query parameters; see {@link TrendController#trend}.
      *
-     * @param hold how long a source that sends only changes may be silent
+     * @param maxSilence how long a source that sends only changes may be silent
      * @param rules the alarm rules whose events to include
      * @param exact whether downsampling is off
      * @param step the milliseconds per point; positive only if the caller fetches the trend in pages
      */
-    record TrendQuery(String field, long from, long to, long hold, Set<String> rules, boolean exact, long step) {}
+    record TrendQuery(String field, long from, long to, long maxSilence, Set<String> rules, boolean exact, long step) {}
 
     private final MachineReadings readings;
     private final TrendQuery query;
     private final ScanBudget budget;
     /** The metadata paths at which a reading may contain the tag's value. */
-    private final List<String> paths;
+    private final List<String> valuePaths;
     /** The tag itself or, if the queried field selects one bit, the tag of the word that contains that bit. */
-    private final String word;
+    private final String baseTag;
 
     private final List<TrendLine.Sample> samples = new ArrayList<>();
     private final List<Trend.Event> events = new ArrayList<>();
     /** Whether the source sends only changes, so that a value stays valid until the next one. */
-    private boolean held;
-    /** Whether the value that was in effect at {@link #reached} has been found. */
+    private boolean sendsOnlyChanges;
+    /** Whether the value that was in effect at {@link #coveredFrom} has been found. */
     private boolean hasFirstValue;
     /**
      * The start of the range that the result covers. It begins at the query's start, and moves later when a limit is
      * hit.
      */
-    private long reached;
+    private long coveredFrom;
 
-    private int leadSamples;
+    private int lookbackCount;
     private int addedSinceTrim;
-    private boolean truncated;
+    private boolean isPageEnded;
 
     TrendScan(MachineReadings readings, TrendQuery query, ScanBudget budget) {
         this.readings = readings;
         this.query = query;
         this.budget = budget;
-        paths = TagValues.pathsOf(query.field());
-        word = TagValues.wordOf(query.field());
-        held = query.hold() > 0;
-        reached = query.from();
+        valuePaths = TagValues.pathsOf(query.field());
+        baseTag = TagValues.wordOf(query.field());
+        sendsOnlyChanges = query.maxSilence() > 0;
+        coveredFrom = query.from();
     }
 
     @Override
-    public List<String> sections() {
-        List<String> sections = readings.sections();
+    public List<String> sectionKeys() {
+        List<String> sections = readings.sectionKeys();
         return sections.isEmpty() || query.rules().isEmpty()
                 ? sections
-                : List.of(sections.getFirst(), LogSection.ALARMS);
+                : List.of(sections.getFirst(), LogSection.ALARMS_KEY);
     }
 
     @Override
-    public List<String> texts() {
+    public List<String> searchTexts() {
         // Every alarm kanban has a field named "since".
         return query.rules().isEmpty() ? List.of(readings.searchText) : List.of(readings.searchText, "since");
     }
 
     @Override
-    public boolean wants(String service) {
+    public boolean acceptsService(String service) {
         return service.equals(readings.service)
                 || service.equals(ManualAction.SERVICE)
                 || query.rules().contains(service);
     }
 
     @Override
-    public boolean continuesAt(long time) {
+    public boolean shouldContinue(long time) {
         if (!budget.hasTimeLeft()) {
-            reached = Math.clamp(time + 1, reached, query.to());
+            coveredFrom = Math.clamp(time + 1, coveredFrom, query.to());
             return false;
         }
-        int limit = query.exact() ? MAX_EXACT : MAX_SAMPLES;
+        int limit = query.exact() ? MAX_EXACT_SAMPLES : MAX_SAMPLES;
         // End a page when its time slice is over. The next page reads the last minute again, so a page must cover more
         // than a minute to make progress.
-        if (!truncated && query.step() > 0 && budget.isSliceOver() && time < query.to() - LogSection.MARGIN) {
-            truncated = true;
-            keepFrom(time + 1, limit);
-        } else if (samples.size() > limit && addedSinceTrim > MAX_EXACT / 10) {
+        if (!isPageEnded && query.step() > 0 && budget.isSliceOver() && time < query.to() - LogSection.LATE_THRESHOLD_MILLIS) {
+            isPageEnded = true;
+            trimBefore(time + 1, limit);
+        } else if (samples.size() > limit && addedSinceTrim > MAX_EXACT_SAMPLES / 10) {
             // Trimming sorts all samples, so it waits until enough new ones have arrived.
-            keepFrom(reached, limit);
+            trimBefore(coveredFrom, limit);
         }
         // A value that was sent before the range begins may still be valid within it.
-        boolean needsValue = reached - time < query.hold()
+        boolean needsValue = coveredFrom - time < query.maxSilence()
                 || (!samples.isEmpty() && samples.getLast().unchanged());
-        boolean needsInterval = query.hold() == 0
-                && leadSamples < LEAD_SAMPLES
+        boolean needsInterval = query.maxSilence() == 0
+                && lookbackCount < LOOKBACK_SAMPLES
                 && !samples.isEmpty()
-                && reached - time < query.step() * MAX_POINTS;
-        return time >= reached || (needsValue && !hasFirstValue) || needsInterval;
+                && coveredFrom - time < query.step() * MAX_POINTS;
+        return time >= coveredFrom || (needsValue && !hasFirstValue) || needsInterval;
     }
 
     /**
-     * Moves {@link #reached} forward to {@code time}, or further if more than {@code limit} samples would remain.
+     * Moves {@link #coveredFrom} forward to {@code time}, or further if more than {@code limit} samples would remain.
      * Earlier samples are dropped, except for those that determine the first point. The method sorts the samples first,
      * because delayed readings arrive in any order.
      */
-    private void keepFrom(long time, int limit) {
+    private void trimBefore(long time, int limit) {
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at).reversed());
-        reached = Math.max(
-                Math.max(reached, time),
+        coveredFrom = Math.max(
+                Math.max(coveredFrom, time),
                 samples.size() > limit ? samples.get(limit - 1).at() : time);
-        List<TrendLine.Sample> before = samples.subList(
-                (int) samples.stream().filter(one -> one.at() >= reached).count(), samples.size());
-        int unchanged =
-                (int) before.stream().takeWhile(TrendLine.Sample::unchanged).count();
-        hasFirstValue = unchanged < before.size();
-        before.subList(Math.min(before.size(), unchanged + LEAD_SAMPLES), before.size())
+        List<TrendLine.Sample> earlierSamples = samples.subList(
+                (int) samples.stream().filter(sample -> sample.at() >= coveredFrom).count(), samples.size());
+        int unchangedCount =
+                (int) earlierSamples.stream().takeWhile(TrendLine.Sample::unchanged).count();
+        hasFirstValue = unchangedCount < earlierSamples.size();
+        earlierSamples.subList(Math.min(earlierSamples.size(), unchangedCount + LOOKBACK_SAMPLES), earlierSamples.size())
                 .clear();
-        leadSamples = before.size();
+        lookbackCount = earlierSamples.size();
         addedSinceTrim = 0;
     }
 
@@ -169,33 +169,33 @@ final class TrendScan implements LogScan {
             addEvent(kanban);
             return;
         }
-        long at = MachineReadings.time(kanban);
+        long readingTime = MachineReadings.eventTimeMillis(kanban);
         Map<String, @Nullable Object> metadata = kanban.metadata();
-        Map<?, ?> machine = metadata.get("machine") instanceof Map<?, ?> facts ? facts : Map.of();
+        Map<?, ?> machine = metadata.get("machine") instanceof Map<?, ?> fields ? fields : Map.of();
         // "machine.minor" holds the values that changed by less than their deadband.
-        boolean hasMinor = machine.containsKey("minor");
-        Optional<String> path = paths.stream()
-                .filter(one -> (hasMinor || !one.startsWith("machine.minor.")) && TagValues.has(metadata, one))
+        boolean hasMinorChanges = machine.containsKey("minor");
+        Optional<String> path = valuePaths.stream()
+                .filter(candidate -> (hasMinorChanges || !candidate.startsWith("machine.minor.")) && TagValues.has(metadata, candidate))
                 .findFirst();
-        boolean byException = machine.get("partial") != null;
-        boolean relevant = path.isPresent() || byException || machine.get("offline") != null;
-        if (relevant && readings.accepts(kanban) && at < query.to()) {
-            boolean unchanged = path.isEmpty() && PartialReadings.isUnchanged(metadata, word);
-            Object found = path.map(one -> TagValues.valueAt(metadata, one)).orElse(null);
-            String state = query.step() > 0 && (found instanceof String || found instanceof Boolean)
-                    ? StringUtils.truncate(found.toString(), MAX_STATE)
+        boolean isChangeOnlySource = machine.get("partial") != null;
+        boolean affectsTag = path.isPresent() || isChangeOnlySource || machine.get("offline") != null;
+        if (affectsTag && readings.accept(kanban) && readingTime < query.to()) {
+            boolean isUnchanged = path.isEmpty() && PartialReadings.isUnchanged(metadata, baseTag);
+            Object rawValue = path.map(valuePath -> TagValues.valueAt(metadata, valuePath)).orElse(null);
+            String state = query.step() > 0 && (rawValue instanceof String || rawValue instanceof Boolean)
+                    ? StringUtils.truncate(rawValue.toString(), MAX_STATE_LENGTH)
                     : null;
-            double value = switch (found) {
+            double value = switch (rawValue) {
                 case Number number -> number.doubleValue();
-                case Boolean on -> on ? 1 : 0;
+                case Boolean isOn -> isOn ? 1 : 0;
                 // A text state is drawn at 0. NaN marks a reading without a usable value.
                 case null, default -> state == null ? Double.NaN : 0;
             };
-            samples.add(new TrendLine.Sample(at, value, unchanged, state));
+            samples.add(new TrendLine.Sample(readingTime, value, isUnchanged, state));
             addedSinceTrim++;
-            leadSamples += at < reached ? 1 : 0;
-            held |= byException;
-            hasFirstValue |= !unchanged && at <= reached;
+            lookbackCount += readingTime < coveredFrom ? 1 : 0;
+            sendsOnlyChanges |= isChangeOnlySource;
+            hasFirstValue |= !isUnchanged && readingTime <= coveredFrom;
         }
     }
 
@@ -206,20 +206,20 @@ final class TrendScan implements LogScan {
      */
     private void addEvent(StoredKanban kanban) {
         Map<String, @Nullable Object> metadata = kanban.metadata();
-        boolean seen = query.rules().contains(kanban.toService())
+        boolean isAcknowledgement = query.rules().contains(kanban.toService())
                 && "seen".equals(TagValues.valueAt(metadata, "aion-operator.action"));
         // A reason means that the alarm was removed, not that the value recovered.
-        boolean changed =
+        boolean isStateChange =
                 List.of("raised", "cleared").contains(kanban.key()) && TagValues.valueAt(metadata, "alarm.reason") == null;
         String tag = Objects.toString(metadata.get("tag"), query.field());
-        long at = MachineReadings.time(kanban);
-        if ((seen || changed)
+        long eventTime = MachineReadings.eventTimeMillis(kanban);
+        if ((isAcknowledgement || isStateChange)
                 && Limit.fieldOf(tag).equals(Limit.fieldOf(query.field()))
                 && readings.isSubjectOf(kanban)
-                && at >= query.from()
-                && at < query.to()
+                && eventTime >= query.from()
+                && eventTime < query.to()
                 && events.size() < MAX_EVENTS) {
-            events.add(new Trend.Event(at, seen ? "seen" : kanban.key()));
+            events.add(new Trend.Event(eventTime, isAcknowledgement ? "seen" : kanban.key()));
         }
     }
 
@@ -228,11 +228,11 @@ final class TrendScan implements LogScan {
         Collections.reverse(samples);
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at));
         events.sort(Comparator.comparingLong(Trend.Event::at));
-        List<Trend.Point> all = TrendLine.toPoints(samples, reached, query.to(), query.hold(), query.step() > 0);
-        long autoStep = all.size() <= MAX_POINTS ? 0 : Math.ceilDiv(query.to() - reached, MAX_POINTS / 2);
+        List<Trend.Point> rawPoints = TrendLine.toPoints(samples, coveredFrom, query.to(), query.maxSilence(), query.step() > 0);
+        long autoStep = rawPoints.size() <= MAX_POINTS ? 0 : Math.ceilDiv(query.to() - coveredFrom, MAX_POINTS / 2);
         // An exact query is not downsampled. Otherwise a requested step takes precedence over the automatic one.
         long step = query.exact() ? 0 : query.step() > 0 ? query.step() : autoStep;
-        List<Trend.Point> points = step == 0 ? all : TrendLine.downsampled(all, step);
-        return new Trend(query.from(), query.to(), step, points, held, reached, oldest, now, events);
+        List<Trend.Point> points = step == 0 ? rawPoints : TrendLine.downsample(rawPoints, step);
+        return new Trend(query.from(), query.to(), step, points, sendsOnlyChanges, coveredFrom, oldest, now, events);
     }
 }

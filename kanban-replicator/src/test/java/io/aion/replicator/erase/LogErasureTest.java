@@ -7,7 +7,7 @@ import io.aion.replicator.StoredBatches;
 import io.aion.replicator.Stores;
 import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Ref;
@@ -85,7 +85,7 @@ class LogErasureTest {
     }
 
     private static List<String> left(KanbanStore store) {
-        return store.find(Selection.ALL, 1_000).kanban().stream()
+        return store.find(LogSelection.ALL, 1_000).kanban().stream()
                 .map(StoredKanban::id)
                 .sorted()
                 .toList();
@@ -151,9 +151,9 @@ class LogErasureTest {
             Wanted nobody = new Wanted(null, null, END, List.of(), false);
             List<Ref> late = found(erasure, nobody);
             assertThat(ids(late)).containsExactly("b", "late");
-            erasure.forget(List.of("e1"));
+            erasure.deleteRecordsExcept(List.of("e1"));
             assertThat(found(erasure, nobody)).hasSameSizeAs(late);
-            erasure.forget(List.of("another"));
+            erasure.deleteRecordsExcept(List.of("another"));
             assertThat(found(erasure, nobody)).isEmpty();
         });
     }
@@ -166,9 +166,9 @@ class LogErasureTest {
             LogErasure erasure = new LogErasure(store, AT_END);
             List<Ref> odd = found(erasure, person(ODD));
             erasure.markErased(new LogCalls.Chosen("e1", odd, false));
-            assertThat(erasure.removeOld(new Span("camera", Instant.EPOCH, at(100))))
+            assertThat(erasure.removeSpan(new Span("camera", Instant.EPOCH, at(100))))
                     .isEqualTo(3);
-            assertThat(store.removeOldest(Selection.ALL, 100)).isEqualTo(1);
+            assertThat(store.removeOldest(LogSelection.ALL, 100)).isEqualTo(1);
             assertThat(left(store)).containsExactly("b", "c", "h");
             assertThat(ids(found(erasure, new Wanted(null, null, END, List.of(), false))))
                     .containsExactly("b", "c", "h");
@@ -176,10 +176,10 @@ class LogErasureTest {
                     .mapToObj(i -> new Ref("many" + i, "f"))
                     .toList();
             erasure.markErased(new LogCalls.Chosen("e1", many, false));
-            assertThat(store.removeOldest(Selection.ALL, 100)).isZero();
+            assertThat(store.removeOldest(LogSelection.ALL, 100)).isZero();
             erasure.markErased(new LogCalls.Chosen("e1", odd.subList(0, 1), true));
-            erasure.forget(List.of("another"));
-            assertThat(store.removeOldest(Selection.ALL, 100)).isEqualTo(2);
+            erasure.deleteRecordsExcept(List.of("another"));
+            assertThat(store.removeOldest(LogSelection.ALL, 100)).isEqualTo(2);
         });
     }
 
@@ -195,7 +195,7 @@ class LogErasureTest {
             LogErasure erasure = new LogErasure(store, AT_END);
             assertThat(ids(found(erasure, span(4, 5)))).containsExactly("e", "h");
             assertThat(ids(found(erasure, span(1_000, 3_000)))).hasSize(1_200);
-            assertThat(erasure.removeOld(new Span("camera", Instant.EPOCH, at(2_100))))
+            assertThat(erasure.removeSpan(new Span("camera", Instant.EPOCH, at(2_100))))
                     .isEqualTo(6 + 1_100);
             assertThat(left(store)).contains("g", "m1150").doesNotContain("a", "m1");
         });

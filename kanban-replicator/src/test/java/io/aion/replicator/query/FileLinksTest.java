@@ -11,7 +11,7 @@ import io.aion.replicator.Stores;
 import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
@@ -65,11 +65,11 @@ class FileLinksTest {
                             .getFirst()
                             .document()));
             StoredKanban kanban =
-                    store.byId(List.of("k"), Selection.ALL).kanban().getFirst();
+                    store.findByIds(List.of("k"), LogSelection.ALL).kanban().getFirst();
             DataLinks links =
                     new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
             return new FileLinks(links)
-                    .of(kanban).stream().map(FileLinks.KanbanFile::link).toList();
+                    .filesOf(kanban).stream().map(FileLinks.KanbanFile::link).toList();
         }
     }
 }

@@ -12,7 +12,7 @@ import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.store.Documents;
-import io.aion.replicator.store.Fields;
+import io.aion.replicator.store.KanbanFields;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.spring.AionHome;
@@ -206,7 +206,7 @@ class KanbanLogTest {
             for (int i = 0; i < count; i++) {
                 Document document = Entries.document(trail(count + "-" + i, "f", 1_000 - count + i / 2), Map.of());
                 if (i > 0) {
-                    document.remove(Fields.KEY);
+                    document.remove(KanbanFields.KEY);
                 }
                 documents.add(document);
             }

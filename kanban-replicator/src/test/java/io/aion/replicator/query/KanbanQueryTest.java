@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.replicator.store.MetadataCondition;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.spring.ProblemException;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +30,7 @@ class KanbanQueryTest {
                 NOW);
         assertThat(query.limit()).isEqualTo(7);
         assertThat(query.selection())
-                .isEqualTo(new Selection(
+                .isEqualTo(new LogSelection(
                         "",
                         Set.of("watch"),
                         910_000_000,

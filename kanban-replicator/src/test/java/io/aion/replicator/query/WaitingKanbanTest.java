@@ -16,7 +16,7 @@ import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.query.WaitingSearch.WaitingKanban;
 import io.aion.replicator.store.Documents;
-import io.aion.replicator.store.Fields;
+import io.aion.replicator.store.KanbanFields;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.spring.ProblemException;
@@ -150,7 +150,7 @@ class WaitingKanbanTest {
 
     private void sent(String id, String key, long at) {
         entries.add(Entries.document(Trail.first(id, "camera", 1, micros(at)), Map.of())
-                .append(Fields.KEY, key));
+                .append(KanbanFields.KEY, key));
     }
 
     private void handled(String id, int number, long at) {
@@ -162,7 +162,7 @@ class WaitingKanbanTest {
     private void byHand(String action, String id, long at) {
         Trail trail = new Trail(action + id, id, List.of(id), ManualAction.SERVICE, 0, micros(at), 0, 0, "");
         Kanban record = new ManualAction(action, new Names.Instance("reader", 1)).toKanban();
-        entries.add(Entries.document(trail, record.metadata()).append(Fields.KEY, action));
+        entries.add(Entries.document(trail, record.metadata()).append(KanbanFields.KEY, action));
     }
 
     private void direct(String id, String sender, String to, long at) {
@@ -188,7 +188,7 @@ class WaitingKanbanTest {
         store.prepare();
         Documents.write(store, entries);
         return new KanbanLog(store, Clock.systemUTC(), new SteadyClock(Clock.systemUTC(), () -> 0))
-                .waiting("reader", parameters);
+                .findWaiting("reader", parameters);
     }
 
     private static List<String> ids(WaitingKanban waiting) {

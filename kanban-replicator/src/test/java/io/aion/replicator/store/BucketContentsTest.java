@@ -21,7 +21,7 @@ class BucketContentsTest {
     void readsAndSearchesBothStoredForms() {
         for (RawBsonDocument bucket : List.of(bucket("kanban", kanban), bucket("zlib", compressed))) {
             assertThat(BucketContents.read(bucket, null))
-                    .map(RawKanban::document)
+                    .map(RawKanban::decode)
                     .isEqualTo(kanban);
             assertThat(BucketContents.read(bucket, new ByteSearch(List.of("plc-07"))))
                     .map(RawKanban::id)

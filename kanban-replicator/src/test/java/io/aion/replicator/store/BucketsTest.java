@@ -92,12 +92,12 @@ class BucketsTest {
                     .toList();
             assertSame(store -> store.storedIds(erased));
             assertSame(store -> store.remove(erased));
-            long middle = all.get(400).getLong(Fields.AT);
+            long middle = all.get(400).getLong(KanbanFields.AT);
             assertSame(store ->
-                    store.removeOldest(Selection.ALL.ofServices(Set.of("s1")).before(middle), 1_000));
+                    store.removeOldest(LogSelection.ALL.ofServices(Set.of("s1")).before(middle), 1_000));
             assertSameAnswers(random, all);
-            assertSame(store -> store.removeOldest(Selection.ALL, 1_000));
-            assertThat(packed.size().kanban()).isZero();
+            assertSame(store -> store.removeOldest(LogSelection.ALL, 1_000));
+            assertThat(packed.size().kanbanCount()).isZero();
             assertThat(buckets().countDocuments()).isZero();
         });
     }
@@ -111,9 +111,9 @@ class BucketsTest {
             packed.flush();
         }
 
-        assertThat(packed.removeOldest(Selection.ALL, 10, 250)).isEqualTo(100);
-        assertThat(packed.removeOldest(Selection.ALL, 150, 150)).isEqualTo(150);
-        assertThat(pages(packed, Selection.ALL, 100)).hasSize(50).last().returns("k250", StoredKanban::id);
+        assertThat(packed.removeOldest(LogSelection.ALL, 10, 250)).isEqualTo(100);
+        assertThat(packed.removeOldest(LogSelection.ALL, 150, 150)).isEqualTo(150);
+        assertThat(pages(packed, LogSelection.ALL, 100)).hasSize(50).last().returns("k250", StoredKanban::id);
     }
 
     @Test
@@ -123,13 +123,13 @@ class BucketsTest {
             var mongo = connection.template();
             var writer = new BucketWriter(new BucketHeaders(mongo, Duration.ofSeconds(30)), new BucketContents(mongo));
 
-            assertThat(writer.countMore(true, 0)).isEmpty();
+            assertThat(writer.countNextPage(true, 0)).isEmpty();
             writer.remove(Set.of("k0", "k1", "k599"), Set.of("k0", "k1", "k599"));
             writer.add(List.of(RawKanban.of(reading("early", 1)), RawKanban.of(reading("late", 70_000))));
-            assertThat(writer.countMore(false, 0)).isEmpty();
+            assertThat(writer.countNextPage(false, 0)).isEmpty();
 
-            assertThat(writer.countMore(false, 0)).contains(packed.size());
-            assertThat(packed.size().kanban()).isEqualTo(599);
+            assertThat(writer.countNextPage(false, 0)).contains(packed.size());
+            assertThat(packed.size().kanbanCount()).isEqualTo(599);
         }
     }
 
@@ -138,7 +138,7 @@ class BucketsTest {
         store(List.of(reading("a", 1)));
         Documents.write(packed, List.of(reading("a", 2)));
 
-        assertThat(packed.find(Selection.ALL, 10).kanban())
+        assertThat(packed.find(LogSelection.ALL, 10).kanban())
                 .extracting(StoredKanban::at)
                 .containsExactly(Entries.START + SECOND);
     }
@@ -150,8 +150,8 @@ class BucketsTest {
         }
 
         assertThat(buckets().countDocuments()).isEqualTo(2);
-        assertThat(pages(packed, Selection.ALL, 5)).hasSize(12);
-        assertThat(pages(packed, Selection.ALL.before(Entries.START + 1), 5)).hasSize(1);
+        assertThat(pages(packed, LogSelection.ALL, 5)).hasSize(12);
+        assertThat(pages(packed, LogSelection.ALL.before(Entries.START + 1), 5)).hasSize(1);
     }
 
     @Test
@@ -170,9 +170,9 @@ class BucketsTest {
         database.getCollection("kanban").insertMany(log(new Random(1), 600));
         try (KanbanStore hasty =
                 new KanbanStore(StoreDatabase.connect(url, Duration.ofSeconds(30)), Duration.ZERO, 1 << 20)) {
-            assertThatThrownBy(() -> hasty.find(Selection.ALL, 1)).isInstanceOf(LogConvertingException.class);
+            assertThatThrownBy(() -> hasty.find(LogSelection.ALL, 1)).isInstanceOf(LogConvertingException.class);
         }
-        assertThat(packed.size().kanban()).isEqualTo(600);
+        assertThat(packed.size().kanbanCount()).isEqualTo(600);
     }
 
     @Test
@@ -182,7 +182,7 @@ class BucketsTest {
         database.getCollection("kanban").insertMany(all);
         Documents.write(inMemory, all);
 
-        assertSame(store -> pages(store, Selection.ALL, 1_000));
+        assertSame(store -> pages(store, LogSelection.ALL, 1_000));
         assertThat(database.getCollection("kanban").countDocuments()).isZero();
         try (KanbanStore restarted = Stores.open(url)) {
             assertThat(restarted.size()).isEqualTo(packed.size());
@@ -195,9 +195,9 @@ class BucketsTest {
         store(all);
         buckets().deleteMany(new Document());
 
-        assertThat(packed.find(Selection.ALL, 10).kanban()).isEmpty();
+        assertThat(packed.find(LogSelection.ALL, 10).kanban()).isEmpty();
         assertThat(store(all)).isEqualTo(100);
-        assertThat(packed.size().kanban()).isEqualTo(100);
+        assertThat(packed.size().kanbanCount()).isEqualTo(100);
     }
 
     @Test
@@ -206,12 +206,12 @@ class BucketsTest {
         store(all);
         database.getCollection("kanban").insertMany(all);
 
-        assertThat(pages(packed, Selection.ALL, 30)).hasSize(100);
+        assertThat(pages(packed, LogSelection.ALL, 30)).hasSize(100);
         packed.remove(List.of(ref(all.getFirst())));
-        assertThat(packed.byId(List.of(ref(all.getFirst()).id()), Selection.ALL).kanban())
+        assertThat(packed.findByIds(List.of(ref(all.getFirst()).id()), LogSelection.ALL).kanban())
                 .isEmpty();
 
-        assertThat(packed.size().kanban()).isEqualTo(99);
+        assertThat(packed.size().kanbanCount()).isEqualTo(99);
     }
 
     @Test
@@ -220,9 +220,9 @@ class BucketsTest {
         for (Document bucket : buckets().find().into(new ArrayList<>())) {
             buckets().replaceOne(Filters.eq(bucket.get("_id")), new Document("zlib", new byte[] {1, 2, 3}));
         }
-        assertThat(packed.find(Selection.ALL, 10).kanban()).isEmpty();
-        packed.removeOldest(Selection.ALL, 10);
-        assertThat(packed.size().kanban()).isZero();
+        assertThat(packed.find(LogSelection.ALL, 10).kanban()).isEmpty();
+        packed.removeOldest(LogSelection.ALL, 10);
+        assertThat(packed.size().kanbanCount()).isZero();
     }
 
     /** With the query that the manual gives for Mongo Express. */
@@ -238,20 +238,20 @@ class BucketsTest {
     }
 
     private void assertSameAnswers(Random random, List<Document> all) {
-        assertSame(store -> store.size().kanban());
+        assertSame(store -> store.size().kanbanCount());
         Document one = all.get(random.nextInt(all.size()));
-        Selection any = Selection.ALL;
-        List<Selection> selections = List.of(
+        LogSelection any = LogSelection.ALL;
+        List<LogSelection> selections = List.of(
                 any,
-                any.ofFlow(one.getString(Fields.FLOW)),
-                any.ofServices(Set.of("s1")).since(one.getLong(Fields.AT)),
-                any.ofServices(Set.of("s0", "s2")).before(one.getLong(Fields.AT)),
+                any.ofFlow(one.getString(KanbanFields.FLOW)),
+                any.ofServices(Set.of("s1")).since(one.getLong(KanbanFields.AT)),
+                any.ofServices(Set.of("s0", "s2")).before(one.getLong(KanbanFields.AT)),
                 where("value", "1", 1L),
                 where("value", 9_007_199_254_740_992L),
                 where("value.deep", true),
                 where("value.0", 0L),
                 any.with(new MetadataCondition("value", Arrays.asList("null", null))));
-        for (Selection selection : selections) {
+        for (LogSelection selection : selections) {
             int limit = 20 + random.nextInt(200);
             assertSame(store -> pages(store, selection, limit));
         }
@@ -259,12 +259,12 @@ class BucketsTest {
                 random.ints(30, 0, all.size()).mapToObj(i -> ref(all.get(i))).toList();
         List<String> ids = refs.stream().map(Ref::id).toList();
         List<String> flows = refs.stream().map(Ref::flow).toList();
-        assertSame(store -> sorted(store.byId(ids, Selection.ALL)));
-        assertSame(store -> sorted(store.byRef(refs)));
-        assertSame(store -> sorted(store.ofFlows(flows, 1_000)));
-        assertSame(store -> sorted(store.linkedTo(ids, 1_000)));
-        assertSame(store -> sorted(store.childrenOf(ids, flows, 1_000)));
-        assertSame(store -> store.ofFlows(flows, 5).complete());
+        assertSame(store -> sorted(store.findByIds(ids, LogSelection.ALL)));
+        assertSame(store -> sorted(store.findByRefs(refs)));
+        assertSame(store -> sorted(store.findByFlows(flows, 1_000)));
+        assertSame(store -> sorted(store.findLinkedTo(ids, 1_000)));
+        assertSame(store -> sorted(store.findChildren(ids, flows, 1_000)));
+        assertSame(store -> store.findByFlows(flows, 5).isComplete());
     }
 
     private void assertMetadataMatchAsInTheDatabase(List<Document> all) {
@@ -328,10 +328,10 @@ class BucketsTest {
         return packed.flush().added();
     }
 
-    private static List<StoredKanban> pages(KanbanStore store, Selection selection, int limit) {
+    private static List<StoredKanban> pages(KanbanStore store, LogSelection selection, int limit) {
         KanbanResult page = store.find(selection, limit);
         List<StoredKanban> all = new ArrayList<>(page.kanban());
-        while (!page.complete()) {
+        while (!page.isComplete()) {
             page = store.find(selection, PageCursor.of(all.getLast()), limit);
             all.addAll(page.kanban());
         }
@@ -339,14 +339,14 @@ class BucketsTest {
     }
 
     private static List<StoredKanban> sorted(KanbanResult found) {
-        assertThat(found.complete()).isTrue();
+        assertThat(found.isComplete()).isTrue();
         return found.kanban().stream()
                 .sorted(Comparator.comparing(StoredKanban::id))
                 .toList();
     }
 
-    private static Selection where(String path, Object... values) {
-        return Selection.ALL.with(new MetadataCondition(path, Arrays.asList(values)));
+    private static LogSelection where(String path, Object... values) {
+        return LogSelection.ALL.with(new MetadataCondition(path, Arrays.asList(values)));
     }
 
     private static Document reading(String id, int second) {
@@ -354,7 +354,7 @@ class BucketsTest {
     }
 
     private static Ref ref(Document kanban) {
-        return new Ref(kanban.getString(Fields.ID), kanban.getString(Fields.FLOW));
+        return new Ref(kanban.getString(KanbanFields.ID), kanban.getString(KanbanFields.FLOW));
     }
 
     private MongoCollection<Document> buckets() {

@@ -68,16 +68,16 @@ class EmbeddedStoreContractTest extends StoreContract {
                 store.flush();
             }
             assertThat(List.of(
-                            store.ofFlows(List.of("f"), 100),
-                            store.byId(ids, Selection.ALL),
-                            store.linkedTo(List.of("b"), 100),
-                            store.childrenOf(List.of("a"), List.of("f"), 100)))
+                            store.findByFlows(List.of("f"), 100),
+                            store.findByIds(ids, LogSelection.ALL),
+                            store.findLinkedTo(List.of("b"), 100),
+                            store.findChildren(List.of("a"), List.of("f"), 100)))
                     .allSatisfy(found -> {
-                        assertThat(found.complete()).isFalse();
+                        assertThat(found.isComplete()).isFalse();
                         assertThat(found.kanban()).isNotEmpty();
                     });
-            assertThat(store.removeOldest(Selection.ALL, 18)).isEqualTo(18);
-            assertThat(store.find(Selection.ALL, 100).kanban())
+            assertThat(store.removeOldest(LogSelection.ALL, 18)).isEqualTo(18);
+            assertThat(store.find(LogSelection.ALL, 100).kanban())
                     .extracting(StoredKanban::id)
                     .containsExactly("k18");
         }

@@ -36,7 +36,7 @@ class KanbanDocumentTest {
                 "found.1",
                 KanbanCodec.toJson(kanban));
         KanbanDocument made = KanbanDocument.of(entry, NOW).getFirst();
-        assertThat(made.bad()).isEmpty();
+        assertThat(made.bodyError()).isEmpty();
         StoredKanban read = StoredKanban.of(made.raw());
         assertThat(read)
                 .isEqualTo(new StoredKanban(
@@ -62,7 +62,7 @@ class KanbanDocumentTest {
                         entry.body().length,
                         false,
                         ""));
-        assertThat(made.document().get(Fields.LINKS)).isEqualTo(List.of("k0"));
+        assertThat(made.document().get(KanbanFields.LINKS)).isEqualTo(List.of("k0"));
     }
 
     /** A client that knows nothing of AION sent it to a queue by name; who, and where, is in the routing key alone. */
@@ -80,7 +80,7 @@ class KanbanDocumentTest {
                     StoredKanban.of(KanbanDocument.of(entry, NOW).getFirst().raw());
             assertThat(read.id()).isEqualTo("m");
             assertThat(read.service()).isEqualTo("face.id");
-            assertThat(read.number()).isEqualTo(12);
+            assertThat(read.instanceNumber()).isEqualTo(12);
             assertThat(read.key()).isEqualTo("my.queue");
         }
         LogEntry stranger = new LogEntry(9, 1, properties, "traced", "to.a.%zz", body);
@@ -97,9 +97,9 @@ class KanbanDocumentTest {
         StoredKanban read =
                 StoredKanban.of(KanbanDocument.of(left, NOW).getFirst().raw());
         assertThat(read.toDevice()).isEqualTo("edge.2");
-        assertThat(read.number()).isEqualTo(1);
+        assertThat(read.instanceNumber()).isEqualTo(1);
         StoredKanban unread =
-                StoredKanban.of(KanbanDocument.bad(left, NOW, "no matter why").raw());
+                StoredKanban.of(KanbanDocument.withoutBody(left, NOW, "no matter why").raw());
         assertThat(unread.key()).isEqualTo("x.y");
         assertThat(unread.toDevice()).isEqualTo("edge.2");
         // Sent by status-kanban, which knows the devices: that name is none of them, and it stayed here.
@@ -131,16 +131,16 @@ class KanbanDocumentTest {
         assertThat(read)
                 .allMatch(kanban -> kanban.flow().equals("f")
                         && kanban.service().equals("watch")
-                        && kanban.number() == 2
+                        && kanban.instanceNumber() == 2
                         && kanban.key().isEmpty()
                         && kanban.at() == Entries.START + 9
-                        && kanban.bad().isEmpty());
+                        && kanban.bodyError().isEmpty());
         LogEntry progress = new LogEntry(9, 1, properties, "after.watch", Names.progressKey(2), body);
         assertThat(KanbanDocument.of(progress, NOW)).isEmpty();
         LogEntry broken = new LogEntry(9, 1, properties, "after.watch", Names.receiptKey(2), bytes("[{}]"));
         assertThat(KanbanDocument.of(broken, NOW))
                 .singleElement()
-                .satisfies(made -> assertThat(made.bad()).contains("receipt"));
+                .satisfies(made -> assertThat(made.bodyError()).contains("receipt"));
     }
 
     @Test
@@ -153,7 +153,7 @@ class KanbanDocumentTest {
                 .build();
         KanbanDocument made = KanbanDocument.of(Entries.entry(properties, bytes("{\"metadata\": [")), NOW)
                 .getFirst();
-        assertThat(made.bad()).isNotEmpty();
+        assertThat(made.bodyError()).isNotEmpty();
         assertThat(StoredKanban.of(made.raw()))
                 .returns("k9", StoredKanban::id)
                 .returns("k1", StoredKanban::flow)
@@ -161,7 +161,7 @@ class KanbanDocumentTest {
                 .returns("found", StoredKanban::key)
                 .returns(Entries.START + 7, StoredKanban::at)
                 .returns(Map.of(), StoredKanban::metadata)
-                .returns(made.bad(), StoredKanban::bad);
+                .returns(made.bodyError(), StoredKanban::bodyError);
     }
 
     @Test
@@ -171,13 +171,13 @@ class KanbanDocumentTest {
                 KanbanDocument.of(Entries.entry(nothing, bytes("hello")), NOW).getFirst();
         KanbanDocument again = KanbanDocument.of(Entries.entry(nothing, bytes("hello")), NOW + 99)
                 .getFirst();
-        assertThat(again.document().get(Fields.ID)).isEqualTo(once.document().get(Fields.ID));
-        assertThat(once.document().get(Fields.FOREIGN)).isEqualTo(true);
+        assertThat(again.document().get(KanbanFields.ID)).isEqualTo(once.document().get(KanbanFields.ID));
+        assertThat(once.document().get(KanbanFields.FOREIGN)).isEqualTo(true);
         assertThat(KanbanDocument.of(Entries.entry(nothing, bytes("other")), NOW)
                         .getFirst()
                         .document()
-                        .get(Fields.ID))
-                .isNotEqualTo(once.document().get(Fields.ID));
+                        .get(KanbanFields.ID))
+                .isNotEqualTo(once.document().get(KanbanFields.ID));
     }
 
     @Test
@@ -197,8 +197,8 @@ class KanbanDocumentTest {
 
     @Test
     void halfOfASurrogatePairIsReplaced() {
-        assertThat(StorableText.storable("a\uD800b\uDE00")).isEqualTo("a\uFFFDb\uFFFD");
-        assertThat(StorableText.storable("\uD83D\uDE00")).isEqualTo("\uD83D\uDE00");
+        assertThat(StorableText.sanitize("a\uD800b\uDE00")).isEqualTo("a\uFFFDb\uFFFD");
+        assertThat(StorableText.sanitize("\uD83D\uDE00")).isEqualTo("\uD83D\uDE00");
     }
 
     private static byte[] bytes(String text) {

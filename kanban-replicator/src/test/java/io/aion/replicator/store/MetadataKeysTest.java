@@ -22,8 +22,8 @@ class MetadataKeysTest {
 
     @Test
     void aPathSeparatesByDotsAndWritesADotInAKeyEscaped() {
-        assertThat(MetadataKeys.path("a.b")).isEqualTo("a.b");
-        assertThat(MetadataKeys.path("a%2Eb.c")).isEqualTo("a%2Eb.c");
-        assertThat(MetadataKeys.path("$set.100%")).isEqualTo("%24set.100%25");
+        assertThat(MetadataKeys.toFieldPath("a.b")).isEqualTo("a.b");
+        assertThat(MetadataKeys.toFieldPath("a%2Eb.c")).isEqualTo("a%2Eb.c");
+        assertThat(MetadataKeys.toFieldPath("$set.100%")).isEqualTo("%24set.100%25");
     }
 }

@@ -56,7 +56,7 @@ abstract class StoreContract {
         List<Document> more = new ArrayList<>(some(12));
         Documents.write(store, more);
         assertThat(store.flush()).isEqualTo(new WriteCounts(2, 10));
-        assertThat(store.size().kanban()).isEqualTo(12);
+        assertThat(store.size().kanbanCount()).isEqualTo(12);
         assertThat(store.size().bytes()).isPositive();
     }
 
@@ -64,7 +64,7 @@ abstract class StoreContract {
     void preparingAgainChangesNothing() {
         write(some(3));
         store.prepare();
-        assertThat(store.find(Selection.ALL, 10).kanban()).hasSize(3);
+        assertThat(store.find(LogSelection.ALL, 10).kanban()).hasSize(3);
     }
 
     @Test
@@ -93,19 +93,19 @@ abstract class StoreContract {
         metadata.put("list", Arrays.asList(1L, null, 2.5, "\uFFFD"));
         // Not every store has a number for it.
         metadata.put("large", "18446744073709551615");
-        assertThat(store.byId(List.of("odd"), Selection.ALL).kanban().getFirst().metadata())
+        assertThat(store.findByIds(List.of("odd"), LogSelection.ALL).kanban().getFirst().metadata())
                 .isEqualTo(metadata);
     }
 
     @Test
     void findsByServiceAndTimeNewestFirst() {
         write(some(40));
-        KanbanResult found = store.find(Selection.ALL.ofServices(Set.of("s1")), 5);
-        assertThat(found.complete()).isFalse();
+        KanbanResult found = store.find(LogSelection.ALL.ofServices(Set.of("s1")), 5);
+        assertThat(found.isComplete()).isFalse();
         assertThat(found.kanban()).extracting(StoredKanban::id).containsExactly("k39", "k37", "k35", "k33", "k31");
         KanbanResult range =
-                store.find(Selection.ALL.since(Entries.START + 10_000).before(Entries.START + 13_000), 100);
-        assertThat(range.complete()).isTrue();
+                store.find(LogSelection.ALL.since(Entries.START + 10_000).before(Entries.START + 13_000), 100);
+        assertThat(range.isComplete()).isTrue();
         assertThat(range.kanban()).extracting(StoredKanban::id).containsExactly("k12", "k11", "k10");
     }
 
@@ -122,7 +122,7 @@ abstract class StoreContract {
     }
 
     private List<String> ids(String path, Object... values) {
-        return store.find(Selection.ALL.with(new MetadataCondition(path, Arrays.asList(values))), 10).kanban().stream()
+        return store.find(LogSelection.ALL.with(new MetadataCondition(path, Arrays.asList(values))), 10).kanban().stream()
                 .map(StoredKanban::id)
                 .toList();
     }
@@ -133,11 +133,11 @@ abstract class StoreContract {
                 Entries.document(Entries.trail("a", "a", "s", 1), Map.of()),
                 Entries.document(Entries.trail("b", "b", "s", 2), Map.of()),
                 Entries.document(Entries.trail("joined", "a", "join", 3, "a", "b", "c"), Map.of())));
-        assertThat(store.linkedTo(List.of("b"), 10).kanban())
+        assertThat(store.findLinkedTo(List.of("b"), 10).kanban())
                 .extracting(StoredKanban::id)
                 .containsExactly("joined");
-        assertThat(store.linkedTo(List.of("a"), 10).kanban()).isEmpty();
-        assertThat(store.ofFlows(List.of("a"), 10).kanban()).hasSize(2);
+        assertThat(store.findLinkedTo(List.of("a"), 10).kanban()).isEmpty();
+        assertThat(store.findByFlows(List.of("a"), 10).kanban()).hasSize(2);
     }
 
     @Test
@@ -146,8 +146,8 @@ abstract class StoreContract {
         for (int i = 0; i < 12; i++) {
             write(List.of(Entries.document(Entries.trail("k" + i, "f", "s", i), Map.of("text", text))));
         }
-        KanbanResult found = store.find(Selection.ALL, 100);
-        assertThat(found.complete()).isFalse();
+        KanbanResult found = store.find(LogSelection.ALL, 100);
+        assertThat(found.isComplete()).isFalse();
         assertThat(found.kanban()).hasSize(9);
     }
 
@@ -175,13 +175,13 @@ abstract class StoreContract {
         PageCursor place = PageCursor.NEWEST;
         KanbanResult page;
         do {
-            page = store.find(Selection.ALL, place, limit);
+            page = store.find(LogSelection.ALL, place, limit);
             assertThat(page.kanban()).isNotEmpty();
             for (StoredKanban kanban : page.kanban()) {
                 ids.add(kanban.id());
                 place = PageCursor.of(kanban);
             }
-        } while (!page.complete());
+        } while (!page.isComplete());
         return ids;
     }
 
@@ -299,7 +299,7 @@ abstract class StoreContract {
     }
 
     private String oldest() {
-        return store.find(Selection.ALL, 5_000).kanban().getLast().id();
+        return store.find(LogSelection.ALL, 5_000).kanban().getLast().id();
     }
 
     private static List<Document> some(int count) {

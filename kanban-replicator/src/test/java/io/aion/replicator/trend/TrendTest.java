@@ -13,7 +13,7 @@ import io.aion.replicator.Stores;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.LogSection;
-import io.aion.replicator.store.Selection;
+import io.aion.replicator.store.LogSelection;
 import io.aion.spring.mongo.StoreDatabase;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
@@ -189,7 +189,7 @@ class TrendTest {
         }
         assertThat(part("plc-7", 0, 30, 1).points()).hasSize(30).allMatch(one -> one.mean() == 7);
         // Retention rewrites the first buckets.
-        store.removeOldest(Selection.ALL.before((START + 5_000) * 1_000), 1_000);
+        store.removeOldest(LogSelection.ALL.before((START + 5_000) * 1_000), 1_000);
         assertThat(part("plc-7", 0, 30, 1).points()).hasSize(25);
     }
 

@@ -21,9 +21,9 @@ import org.bson.BsonValue;
  * either copies of outputs, or a list of the kanban that were handled without an output. The legacy format stores each
  * batch whole and gzipped, instead of splitting it into kanban.
  */
-final class WholeBatches {
+final class LegacyBatchFormat {
 
-    private WholeBatches() {}
+    private LegacyBatchFormat() {}
 
     /**
      * Returns the kanban in the given batches, oldest first.
@@ -34,7 +34,7 @@ final class WholeBatches {
         List<RawKanban> content = new ArrayList<>();
         for (BsonValue batch : batches) {
             long readAt = batch.asDocument().getInt64("read").getValue();
-            for (LogEntry entry : message(batch.asDocument()).unpack()) {
+            for (LogEntry entry : toLogEntry(batch.asDocument()).unpack()) {
                 KanbanDocument.of(entry, readAt).forEach(kanban -> content.add(kanban.raw()));
             }
         }
@@ -42,12 +42,12 @@ final class WholeBatches {
         return content;
     }
 
-    private static LogEntry message(BsonDocument stored) throws IOException {
-        String service = stored.getString(Fields.SERVICE).getValue();
+    private static LogEntry toLogEntry(BsonDocument stored) throws IOException {
+        String service = stored.getString(KanbanFields.SERVICE).getValue();
         var properties = TrailHeaders.toProperties(
                 service,
-                stored.getInt32(Fields.NUMBER).getValue(),
-                stored.getInt64(Fields.SENT).getValue(),
+                stored.getInt32(KanbanFields.NUMBER).getValue(),
+                stored.getInt64(KanbanFields.SENT).getValue(),
                 "");
         String routingKey = stored.getString("routingKey").getValue();
         try (InputStream body = new GZIPInputStream(

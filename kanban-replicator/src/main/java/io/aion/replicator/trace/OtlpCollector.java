@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param headers the headers of every request, which may contain a secret
  * @param device the name of this device
  */
-public record Collector(URI endpoint, Map<String, String> headers, String device) {
+public record OtlpCollector(URI endpoint, Map<String, String> headers, String device) {
 
-    private static final String PREFIX = "OTEL_EXPORTER_OTLP_";
+    private static final String VARIABLE_PREFIX = "OTEL_EXPORTER_OTLP_";
 
     /**
      * Resolves the collector from the standard OTLP exporter variables, falling back to {@code endpoint}. Returns empty
@@ -26,24 +26,24 @@ public record Collector(URI endpoint, Map<String, String> headers, String device
      * @param variables returns the value of an environment variable, or {@code null} if it is not set
      * @param endpoint the value of {@code aion.traces.endpoint}, to which {@code /v1/traces} is appended
      */
-    public static Optional<Collector> of(Function<String, @Nullable String> variables, String endpoint, String device) {
-        if (text(variables.apply("OTEL_SDK_DISABLED")).equalsIgnoreCase("true")
-                || text(variables.apply("OTEL_TRACES_EXPORTER")).equals("none")) {
+    public static Optional<OtlpCollector> of(Function<String, @Nullable String> variables, String endpoint, String device) {
+        if (stripOrEmpty(variables.apply("OTEL_SDK_DISABLED")).equalsIgnoreCase("true")
+                || stripOrEmpty(variables.apply("OTEL_TRACES_EXPORTER")).equals("none")) {
             return Optional.empty();
         }
-        String fullUrl = text(variables.apply(PREFIX + "TRACES_ENDPOINT"));
-        String base = text(variables.apply(PREFIX + "ENDPOINT"));
-        if (base.isEmpty()) {
-            base = endpoint;
+        String fullUrl = stripOrEmpty(variables.apply(VARIABLE_PREFIX + "TRACES_ENDPOINT"));
+        String baseUrl = stripOrEmpty(variables.apply(VARIABLE_PREFIX + "ENDPOINT"));
+        if (baseUrl.isEmpty()) {
+            baseUrl = endpoint;
         }
-        if (fullUrl.isEmpty() && base.isEmpty()) {
+        if (fullUrl.isEmpty() && baseUrl.isEmpty()) {
             return Optional.empty();
         }
-        String address = fullUrl.isEmpty() ? base + (base.endsWith("/") ? "v1/traces" : "/v1/traces") : fullUrl;
-        String traceHeaders = text(variables.apply(PREFIX + "TRACES_HEADERS"));
-        return Optional.of(new Collector(
+        String address = fullUrl.isEmpty() ? baseUrl + (baseUrl.endsWith("/") ? "v1/traces" : "/v1/traces") : fullUrl;
+        String traceHeaders = stripOrEmpty(variables.apply(VARIABLE_PREFIX + "TRACES_HEADERS"));
+        return Optional.of(new OtlpCollector(
                 parseUrl(address),
-                headers(traceHeaders.isEmpty() ? text(variables.apply(PREFIX + "HEADERS")) : traceHeaders),
+                parseHeaders(traceHeaders.isEmpty() ? stripOrEmpty(variables.apply(VARIABLE_PREFIX + "HEADERS")) : traceHeaders),
                 device));
     }
 
@@ -62,20 +62,20 @@ public record Collector(URI endpoint, Map<String, String> headers, String device
     }
 
     /** Parses headers in the W3C Baggage format, such as {@code a=1,b=x%20y}. */
-    private static Map<String, String> headers(String text) {
+    private static Map<String, String> parseHeaders(String text) {
         Map<String, String> headers = new LinkedHashMap<>();
         for (String pair : text.split(",", -1)) {
-            int equals = pair.indexOf('=');
-            if (equals > 0) {
+            int equalsIndex = pair.indexOf('=');
+            if (equalsIndex > 0) {
                 headers.put(
-                        pair.substring(0, equals).strip(),
-                        UriText.decode(pair.substring(equals + 1).strip()));
+                        pair.substring(0, equalsIndex).strip(),
+                        UriText.decode(pair.substring(equalsIndex + 1).strip()));
             }
         }
         return headers;
     }
 
-    private static String text(@Nullable String value) {
+    private static String stripOrEmpty(@Nullable String value) {
         return value == null ? "" : value.strip();
     }
 

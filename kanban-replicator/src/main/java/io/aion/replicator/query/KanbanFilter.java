@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param text the text to find in the metadata, file names or IDs, ignoring case; empty for any
  * @param key the connection key; empty for any
  */
-record Match(String text, String key) {
+record KanbanFilter(String text, String key) {
 
     /** The compiled form of the conditions. */
-    final class Search {
+    final class CompiledFilter {
         private final Pattern pattern =
                 Pattern.compile(text, Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 

@@ -24,42 +24,42 @@ import org.slf4j.LoggerFactory;
  * Exports the spans of finished kanban to a collector over OTLP/HTTP, using one virtual thread and a bounded queue.
  * Callers are never blocked: spans that the collector does not accept in time are dropped and counted.
  */
-public final class SpanExport implements SpanSink {
+public final class OtlpSpanExporter implements SpanSink {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SpanExport.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OtlpSpanExporter.class);
     /** The HTTP statuses that OTLP defines as retryable. All other errors are final. */
-    private static final Set<Integer> RETRYABLE = Set.of(429, 502, 503, 504);
+    private static final Set<Integer> RETRYABLE_STATUSES = Set.of(429, 502, 503, 504);
 
-    private static final int ATTEMPTS = 4;
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+    private static final int MAX_ATTEMPTS = 4;
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-    private final Collector collector;
+    private final OtlpCollector collector;
     private final Limits limits;
     private final BlockingQueue<KanbanSpan> queue;
-    private final Counter sent;
-    private final Counter dropped;
-    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Counter sentSpans;
+    private final Counter droppedSpans;
+    private final CountDownLatch closeSignal = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("traces").unstarted(this::run);
-    private boolean warned;
+    private boolean isFailureLogged;
 
     /**
      * The buffer sizes and timeouts. The defaults match OpenTelemetry's batch span processor.
      *
-     * @param queue the maximum number of queued spans
-     * @param batch the maximum number of spans per request
-     * @param every the maximum time to wait for a full batch
+     * @param queueCapacity the maximum number of queued spans
+     * @param maxBatchSize the maximum number of spans per request
+     * @param batchInterval the maximum time to wait for a full batch
      * @param timeout the timeout of a request
      */
-    public record Limits(int queue, int batch, Duration every, Duration timeout) {}
+    public record Limits(int queueCapacity, int maxBatchSize, Duration batchInterval, Duration timeout) {}
 
     /** Creates the exporter and starts its thread. */
-    public SpanExport(Collector collector, Limits limits, MeterRegistry registry) {
+    public OtlpSpanExporter(OtlpCollector collector, Limits limits, MeterRegistry registry) {
         this.collector = collector;
         this.limits = limits;
-        this.queue = new ArrayBlockingQueue<>(limits.queue());
-        this.sent = AionMeter.SPANS_SENT.counter(registry);
-        this.dropped = AionMeter.SPANS_DROPPED.counter(registry);
+        this.queue = new ArrayBlockingQueue<>(limits.queueCapacity());
+        this.sentSpans = AionMeter.SPANS_SENT.counter(registry);
+        this.droppedSpans = AionMeter.SPANS_DROPPED.counter(registry);
         thread.start();
         LOG.info("traces go to {}", collector);
     }
@@ -69,7 +69,7 @@ public final class SpanExport implements SpanSink {
         for (LogEntry entry : entries) {
             for (KanbanSpan span : KanbanSpan.of(entry)) {
                 if (span.context().sampled() && !queue.offer(span)) {
-                    dropped.increment();
+                    droppedSpans.increment();
                 }
             }
         }
@@ -78,10 +78,10 @@ public final class SpanExport implements SpanSink {
     private void run() {
         try (HttpClient http =
                 HttpClient.newBuilder().connectTimeout(limits.timeout()).build()) {
-            while (closing.getCount() > 0 || !queue.isEmpty()) {
+            while (closeSignal.getCount() > 0 || !queue.isEmpty()) {
                 List<KanbanSpan> batch = nextBatch();
                 if (!batch.isEmpty()) {
-                    (export(http, batch) ? sent : dropped).increment(batch.size());
+                    (export(http, batch) ? sentSpans : droppedSpans).increment(batch.size());
                 }
             }
         } catch (InterruptedException e) {
@@ -102,19 +102,19 @@ public final class SpanExport implements SpanSink {
     /** Collects spans until the batch is full or the batch interval has passed. */
     private List<KanbanSpan> nextBatch() throws InterruptedException {
         List<KanbanSpan> batch = new ArrayList<>();
-        long deadline = System.nanoTime() + limits.every().toNanos();
-        while (batch.size() < limits.batch() && closing.getCount() > 0) {
+        long deadline = System.nanoTime() + limits.batchInterval().toNanos();
+        while (batch.size() < limits.maxBatchSize() && closeSignal.getCount() > 0) {
             // Wake up regularly to check for shutdown, so that a partial batch is still sent.
-            long wait = Math.min(deadline - System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(200));
-            if (wait <= 0) {
+            long waitNanos = Math.min(deadline - System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(200));
+            if (waitNanos <= 0) {
                 break;
             }
-            KanbanSpan next = queue.poll(wait, TimeUnit.NANOSECONDS);
+            KanbanSpan next = queue.poll(waitNanos, TimeUnit.NANOSECONDS);
             if (next != null) {
                 batch.add(next);
             }
         }
-        queue.drainTo(batch, limits.batch() - batch.size());
+        queue.drainTo(batch, limits.maxBatchSize() - batch.size());
         return batch;
     }
 
@@ -126,30 +126,30 @@ public final class SpanExport implements SpanSink {
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body));
         collector.headers().forEach(request::header);
         String reason = "";
-        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             try {
                 int status = http.send(request.build(), HttpResponse.BodyHandlers.discarding())
                         .statusCode();
                 if (status / 100 == 2) {
-                    warned = false;
+                    isFailureLogged = false;
                     return true;
                 }
                 reason = "it answers " + status;
-                if (!RETRYABLE.contains(status)) {
+                if (!RETRYABLE_STATUSES.contains(status)) {
                     break;
                 }
             } catch (IOException e) {
                 reason = e.toString();
             }
             // The backoff doubles with each attempt, and ends early at shutdown.
-            boolean ending =
-                    closing.await(FIRST_PAUSE.multipliedBy(1L << (attempt - 1)).toMillis(), TimeUnit.MILLISECONDS);
-            if (ending) {
+            boolean isClosing =
+                    closeSignal.await(INITIAL_BACKOFF.multipliedBy(1L << (attempt - 1)).toMillis(), TimeUnit.MILLISECONDS);
+            if (isClosing) {
                 break;
             }
         }
-        if (!warned) {
-            warned = true;
+        if (!isFailureLogged) {
+            isFailureLogged = true;
             LOG.warn(
                     "the collector at {} does not take traces ({}); they are dropped until it does, kanban are not",
                     collector,
@@ -161,7 +161,7 @@ public final class SpanExport implements SpanSink {
     /** Tries to send the remaining spans without retries, then stops. */
     @Override
     public void close() {
-        closing.countDown();
+        closeSignal.countDown();
         if (!Threads.join(thread, CLOSE_TIMEOUT)) {
             thread.interrupt();
         }

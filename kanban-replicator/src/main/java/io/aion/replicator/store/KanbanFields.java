@@ -4,7 +4,7 @@ package io.aion.replicator.store;
  * The field names of a kanban's document. Empty fields are omitted. Times are epoch microseconds as in AION's headers,
  * because MongoDB dates have only milliseconds.
  */
-public final class Fields {
+public final class KanbanFields {
 
     /** The message ID, which makes writes idempotent. */
     public static final String ID = "_id";
@@ -41,7 +41,7 @@ public final class Fields {
     /** The receiving microservice, if a user or another device addressed the kanban directly to it. */
     public static final String TO_SERVICE = "toService";
 
-    public static final String PROCESS = "processNumber";
+    public static final String PROCESS_NUMBER = "processNumber";
     public static final String DATA_PATH = "dataPath";
     public static final String FILE_LIST = "fileList";
     /** Whether the previous microservice reported success. */
@@ -59,5 +59,5 @@ public final class Fields {
     /** The reason why the body could not be stored. Such a document has only the fields from the message properties. */
     public static final String BAD = "bad";
 
-    private Fields() {}
+    private KanbanFields() {}
 }

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A tiny HTTP server stands in as collector. */
-class SpanExportTest {
+class OtlpSpanExporterTest {
 
     private static final String FLOW = "0190a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b";
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -67,15 +67,15 @@ class SpanExportTest {
         server.stop(0);
     }
 
-    private SpanExport export(int queue, int batch) {
+    private OtlpSpanExporter export(int queue, int batch) {
         Map<String, String> variables = Map.of(
                 "OTEL_EXPORTER_OTLP_ENDPOINT",
                 "http://127.0.0.1:" + server.getAddress().getPort(),
                 "OTEL_EXPORTER_OTLP_HEADERS",
                 "authorization=Bearer%20abc");
-        return new SpanExport(
-                Collector.of(variables::get, "", "cell-7").orElseThrow(),
-                new SpanExport.Limits(queue, batch, Duration.ofMillis(100), Duration.ofSeconds(20)),
+        return new OtlpSpanExporter(
+                OtlpCollector.of(variables::get, "", "cell-7").orElseThrow(),
+                new OtlpSpanExporter.Limits(queue, batch, Duration.ofMillis(100), Duration.ofSeconds(20)),
                 meters);
     }
 
@@ -104,7 +104,7 @@ class SpanExportTest {
 
     @Test
     void aFlowArrivesAsOneTraceWhoseSpansConnect() {
-        try (SpanExport export = export(100, 10)) {
+        try (OtlpSpanExporter export = export(100, 10)) {
             export.offer(List.of(
                     entry(FLOW, "sensor", 1_000),
                     entry("b", "watch", 2_000, FLOW),
@@ -136,7 +136,7 @@ class SpanExportTest {
     void aTraceThatIsNotSampledIsLeftOut() {
         Trail quiet = new Trail(
                 "q", FLOW, List.of(), "sensor", 1, 1, 0, 0, "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-00");
-        try (SpanExport export = export(100, 10)) {
+        try (OtlpSpanExporter export = export(100, 10)) {
             export.offer(List.of(Entries.entry(quiet, Map.of()), entry("r", "sensor", 1)));
             await().atMost(LONG).untilAsserted(() -> assertThat(spans()).hasSize(1));
         }
@@ -145,7 +145,7 @@ class SpanExportTest {
     @Test
     void aCollectorThatIsBusyIsAskedAgainAndOneThatRefusesIsNot() {
         answers.addAll(List.of(503, 429));
-        try (SpanExport export = export(100, 10)) {
+        try (OtlpSpanExporter export = export(100, 10)) {
             export.offer(List.of(entry("a", "sensor", 1)));
             await().atMost(LONG).untilAsserted(() -> assertThat(spans()).hasSize(1));
             answers.add(400);
@@ -162,7 +162,7 @@ class SpanExportTest {
     @Test
     void aCollectorThatHangsHoldsNothingUp() {
         open = new CountDownLatch(1);
-        SpanExport export = export(20, 5);
+        OtlpSpanExporter export = export(20, 5);
         List<LogEntry> many = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             many.add(entry("k" + i, "sensor", i));
@@ -179,21 +179,21 @@ class SpanExportTest {
 
     @Test
     void theCollectorIsTheOneThatIsNamed() {
-        assertThat(Collector.of(name -> null, "", "d")).isEmpty();
-        assertThat(Collector.of(Map.of("OTEL_SDK_DISABLED", "True")::get, "http://c:4318", "d"))
+        assertThat(OtlpCollector.of(name -> null, "", "d")).isEmpty();
+        assertThat(OtlpCollector.of(Map.of("OTEL_SDK_DISABLED", "True")::get, "http://c:4318", "d"))
                 .isEmpty();
-        assertThat(Collector.of(name -> null, "http://c:4318/", "d")
+        assertThat(OtlpCollector.of(name -> null, "http://c:4318/", "d")
                         .orElseThrow()
                         .endpoint())
                 .hasToString("http://c:4318/v1/traces");
-        Collector whole = Collector.of(
+        OtlpCollector whole = OtlpCollector.of(
                         Map.of("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "https://user:pw@c/x?key=k")::get,
                         "http://c:4318",
                         "d")
                 .orElseThrow();
         assertThat(whole.endpoint().getPath()).isEqualTo("/x");
         assertThat(whole).hasToString("https://c/x");
-        assertThatThrownBy(() -> Collector.of(name -> null, "collector:4317?pw=hunter2", "d"))
+        assertThatThrownBy(() -> OtlpCollector.of(name -> null, "collector:4317?pw=hunter2", "d"))
                 .hasMessageContaining("http://collector:4318")
                 .hasMessageNotContaining("hunter2");
     }
