@@ -47,7 +47,7 @@ final class TwoDevices {
         TrustedSockets sockets =
                 new TrustedSockets(home.resolve("devices"), () -> name, false, Duration.ofDays(30), CLOCK);
         String otherKeyId = DeviceKey.loadOrCreate(home.resolveSibling(otherName).resolve("devices"))
-                .id();
+                .encodedPublicKey();
         sockets.devices().trust(otherName, otherKeyId, name, Set.of(Permits.ALL));
         return sockets;
     }

@@ -33,7 +33,7 @@ class HealthConfiguration {
 
     @Bean
     HomeWatch homeWatch(AionHome home, LocalDeviceView device) {
-        return new HomeWatch(home, device.view()::current);
+        return new HomeWatch(home, device.servicesView()::current);
     }
 
     @Bean
@@ -83,7 +83,7 @@ class HealthConfiguration {
         AlertPublisher publisher =
                 new AlertPublisher(address, new ManagementQueues(aion.rabbitmq().managementUrl(), address), clock);
         AlertNotifier notifier =
-                new AlertNotifier(health, homeWatch, home, device.view()::current, device::name, publisher, clock);
+                new AlertNotifier(health, homeWatch, home, device.servicesView()::current, device::name, publisher, clock);
         if (!properties.proxy().isEmpty()) {
             notifier.useProxy(new HttpProxy(properties.proxy()));
         }

@@ -13,35 +13,35 @@ import java.util.stream.Collectors;
 /**
  * Provides this device's name and receiving configuration from its services.yml.
  *
- * @param view the current services.yml
+ * @param servicesView the current services.yml
  * @param fallbackName the device name to use if the file has none
  */
-record LocalDeviceView(ServicesView view, String fallbackName) {
+record LocalDeviceView(ServicesView servicesView, String fallbackName) {
 
     String name() {
-        String name = view.current().deviceName();
+        String name = servicesView.current().deviceName();
         return name.isEmpty() ? fallbackName : name;
     }
 
     /**
      * Returns the configuration for receiving kanban, or empty while there is no valid services.yml.
      *
-     * @param trusted the devices that may send
-     * @param plainText whether unauthenticated senders may send to all microservices
-     * @param worker whether a master manages this device
-     * @param delay postpones the refusal of kanban for unknown microservices
+     * @param trustedDevices the devices that may send
+     * @param allowsPlainText whether unauthenticated senders may send to all microservices
+     * @param isWorker whether a master manages this device
+     * @param refusalDelay postpones the refusal of kanban for unknown microservices
      */
-    Optional<LocalDevice> local(TrustedDevices trusted, boolean plainText, boolean worker, RefusalDelay delay) {
-        if (!view.isLoaded()) {
+    Optional<LocalDevice> toLocalDevice(TrustedDevices trustedDevices, boolean allowsPlainText, boolean isWorker, RefusalDelay refusalDelay) {
+        if (!servicesView.isLoaded()) {
             return Optional.empty();
         }
-        ServicesFile file = view.current();
+        ServicesFile file = servicesView.current();
         return Optional.of(new LocalDevice(
                 name(),
-                trusted.all().stream().map(TrustedDevice::knownAs).collect(Collectors.toUnmodifiableSet()),
-                new Permits(trusted.permits().devices(), plainText),
+                trustedDevices.joinedDevices().stream().map(TrustedDevice::knownAs).collect(Collectors.toUnmodifiableSet()),
+                new Permits(trustedDevices.permits().allowedByDevice(), allowsPlainText),
                 file,
-                worker,
-                delay));
+                isWorker,
+                refusalDelay));
     }
 }

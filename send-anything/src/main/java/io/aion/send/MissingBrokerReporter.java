@@ -46,10 +46,10 @@ final class MissingBrokerReporter implements AutoCloseable {
         try {
             // The argument false skips reading the dead-letter queues.
             WorkerHealth current = health.current(false);
-            List<DeviceTrouble> missing = current.troubles().stream()
+            List<DeviceTrouble> brokerAlerts = current.troubles().stream()
                     .filter(alert -> alert.reportsUnresponsive("service-broker"))
                     .toList();
-            plan.update(missing, current.uptimeMs(), events);
+            plan.update(brokerAlerts, current.uptimeMs(), events);
         } catch (RuntimeException e) {
             LOG.warn("Kubernetes gets no Event about the service broker: {}", e.getMessage());
         }

@@ -14,27 +14,27 @@ import org.slf4j.LoggerFactory;
 final class QueueCounts {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueCounts.class);
-    private static final Duration CACHE_TIME = Duration.ofSeconds(5);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
     private final ManagementQueues management;
     private Map<String, QueueStats> queues = Map.of();
-    private boolean known;
+    private boolean hasCounts;
     /** The time of the last query. The initial value makes the first call query RabbitMQ. */
-    private long refreshedAt = System.nanoTime() - CACHE_TIME.toNanos();
+    private long refreshedAtNanos = System.nanoTime() - CACHE_TTL.toNanos();
 
     QueueCounts(ManagementQueues management) {
         this.management = management;
     }
 
     /** Returns the total number of kanban in the queues, including unacknowledged ones, or empty if it is unknown. */
-    synchronized Optional<Long> total(Collection<String> names) {
-        if (System.nanoTime() - refreshedAt >= CACHE_TIME.toNanos()) {
+    synchronized Optional<Long> total(Collection<String> queueNames) {
+        if (System.nanoTime() - refreshedAtNanos >= CACHE_TTL.toNanos()) {
             refresh();
         }
         long sum = 0;
-        for (String name : names) {
+        for (String name : queueNames) {
             QueueStats queue = queues.get(name);
-            if (!known || (queue != null && !queue.hasCounts())) {
+            if (!hasCounts || (queue != null && !queue.hasCounts())) {
                 return Optional.empty();
             }
             sum += queue == null ? 0 : queue.ready() + queue.unacknowledged();
@@ -45,11 +45,11 @@ final class QueueCounts {
     private void refresh() {
         try {
             queues = management.read();
-            known = true;
+            hasCounts = true;
         } catch (IOException e) {
             LOG.debug("RabbitMQ's management does not say how many kanban wait: {}", e.toString());
-            known = false;
+            hasCounts = false;
         }
-        refreshedAt = System.nanoTime();
+        refreshedAtNanos = System.nanoTime();
     }
 }

@@ -10,7 +10,7 @@ import io.aion.send.incoming.OriginalListener;
 import io.aion.send.incoming.RefusalDelay;
 import io.aion.send.outgoing.DeviceSenderSettings;
 import io.aion.send.outgoing.DeviceSenders;
-import io.aion.send.plan.PlainText;
+import io.aion.send.plan.PlainTextPolicy;
 import io.aion.send.transfer.Transfers;
 import io.aion.send.trust.HttpProxy;
 import io.aion.send.trust.TrustedSockets;
@@ -84,7 +84,7 @@ public class SendAnythingConfiguration {
             BrokerAddress address) {
         QueueCounts counts =
                 new QueueCounts(new ManagementQueues(aion.rabbitmq().managementUrl(), address));
-        return new TransferList(() -> device.view().current().devices().keySet(), senders, transfers, counts::total);
+        return new TransferList(() -> device.servicesView().current().devices().keySet(), senders, transfers, counts::total);
     }
 
     @Bean
@@ -117,7 +117,7 @@ public class SendAnythingConfiguration {
             LOG.warn(
                     "{} is on: kanban go unencrypted to devices that have not joined, and whoever reaches port {} or {} can"
                             + " send some",
-                    PlainText.SETTING,
+                    PlainTextPolicy.PROPERTY_NAME,
                     properties.device().port(),
                     properties.original().port());
         }
@@ -150,26 +150,26 @@ public class SendAnythingConfiguration {
             Clock clock,
             Transfers transfers,
             MeterRegistry registry) {
-        SendAnythingProperties.Device port = properties.device();
+        SendAnythingProperties.Device portSettings = properties.device();
         DeviceReceiverSettings settings = new DeviceReceiverSettings(
-                properties.address(),
-                port.port(),
+                properties.listenAddress(),
+                portSettings.port(),
                 properties.plainText(),
-                port.maxConnections(),
-                port.maxQueues(),
-                Math.toIntExact(port.buffer().toBytes()),
-                port.greetWithin(),
+                portSettings.maxConnections(),
+                portSettings.maxQueues(),
+                Math.toIntExact(portSettings.buffer().toBytes()),
+                portSettings.greetWithin(),
                 properties.silence(),
-                port.remembered(),
+                portSettings.remembered(),
                 properties.longestPause(),
-                port.keepFree().toBytes());
+                portSettings.keepFree().toBytes());
         Counter received = AionMeter.TAKEN_FROM_DEVICES.counter(registry);
         return new DeviceReceiver(
                 address,
                 sockets,
                 settings,
                 home.data(),
-                () -> device.local(
+                () -> device.toLocalDevice(
                         sockets.devices(),
                         properties.plainText(),
                         sockets.masterChoice().master().isPresent(),
@@ -197,20 +197,20 @@ public class SendAnythingConfiguration {
             SendAnythingLifecycle lifecycle,
             TrustedSockets sockets) {
         return () -> {
-            Health.Builder health = receiver.reachesRabbitMq()
+            Health.Builder health = receiver.isRabbitMqConnected()
                     ? Health.up()
                     : Health.down().withDetail("reason", "RabbitMQ does not answer");
-            senders.faults()
+            senders.waitReasons()
                     .forEach((name, fault) ->
                             health.withDetail(name, fault.isEmpty() ? "connected" : "waits: " + fault));
-            if (!lifecycle.fault().isEmpty()) {
-                health.withDetail("port", lifecycle.fault());
+            if (!lifecycle.portError().isEmpty()) {
+                health.withDetail("port", lifecycle.portError());
             }
             if (!sockets.devices().loadError().isEmpty()) {
                 health.withDetail("trust", sockets.devices().loadError());
             }
-            if (!original.fault().isEmpty()) {
-                health.withDetail("original-port", original.fault());
+            if (!original.portError().isEmpty()) {
+                health.withDetail("original-port", original.portError());
             }
             return health.build();
         };

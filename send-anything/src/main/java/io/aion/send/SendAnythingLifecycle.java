@@ -31,19 +31,19 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
      */
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(8);
 
-    private final ServicesView file;
+    private final ServicesView servicesView;
     private final SendAnythingProperties properties;
     private final LocalDeviceView device;
     private final DeviceSenders senders;
     private final DeviceReceiver receiver;
     /** Receives from devices that run the original AION (aion-core). */
-    private final OriginalListener original;
+    private final OriginalListener originalListener;
 
     private final Transfers transfers;
     private final TrustedSockets sockets;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("devices-file").factory());
-    private final AtomicBoolean open = new AtomicBoolean();
+    private final AtomicBoolean isPortRequested = new AtomicBoolean();
     private volatile boolean running;
 
     SendAnythingLifecycle(
@@ -51,15 +51,15 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
             LocalDeviceView device,
             DeviceSenders senders,
             DeviceReceiver receiver,
-            OriginalListener original,
+            OriginalListener originalListener,
             Transfers transfers,
             TrustedSockets sockets) {
-        file = device.view();
+        servicesView = device.servicesView();
         this.properties = properties;
         this.device = device;
         this.senders = senders;
         this.receiver = receiver;
-        this.original = original;
+        this.originalListener = originalListener;
         this.transfers = transfers;
         senders.useReverseConnections(receiver.reverseConnections());
         this.sockets = sockets;
@@ -67,18 +67,18 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
 
     @Override
     public void start() {
-        file.reload();
-        file.onChange(_ -> applyFile());
-        original.start();
-        long interval = properties.fileEvery().toMillis();
-        scheduler.scheduleWithFixedDelay(this::reloadFile, interval, interval, TimeUnit.MILLISECONDS);
+        servicesView.reload();
+        servicesView.onChange(_ -> applyServicesFile());
+        originalListener.start();
+        long intervalMillis = properties.fileEvery().toMillis();
+        scheduler.scheduleWithFixedDelay(this::reloadServicesFile, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
         scheduler.scheduleAtFixedRate(() -> transfers.sample(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
         running = true;
     }
 
     @Override
     public void openAsync() {
-        if (open.compareAndSet(false, true)) {
+        if (isPortRequested.compareAndSet(false, true)) {
             receiver.start();
         }
     }
@@ -91,41 +91,41 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
         while (receiver.port() == 0) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException(
-                        "other devices can't reach this one yet (" + receiver.fault() + "); try again in a moment");
+                        "other devices can't reach this one yet (" + receiver.portError() + "); try again in a moment");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }
         return new TrustController.HostAndPort(
-                OwnAddress.guess(InetAddress.getByName(properties.address())), receiver.port());
+                OwnAddress.guess(InetAddress.getByName(properties.listenAddress())), receiver.port());
     }
 
     /** Returns why the device port is unavailable, or an empty string if it is open or not needed. */
-    String fault() {
-        return open.get() ? receiver.fault() : "";
+    String portError() {
+        return isPortRequested.get() ? receiver.portError() : "";
     }
 
     /** Applies services.yml if it has changed. */
     @Override
-    public void reloadFile() {
+    public void reloadServicesFile() {
         try {
-            file.reload();
+            servicesView.reload();
         } catch (RuntimeException e) {
             // An escaping exception would cancel the schedule.
             LOG.error("services.yml can't be followed: {}", e, e);
         }
     }
 
-    private void applyFile() {
-        sockets.configure(file.current());
+    private void applyServicesFile() {
+        sockets.configure(servicesView.current());
         // Open the port only if some device is allowed to connect. Otherwise the port opens when this device first
         // invites or joins another one.
         if (properties.plainText()
-                || !sockets.devices().permits().devices().isEmpty()
-                || sockets.joiner().admissions().isOpen()) {
+                || !sockets.devices().permits().allowedByDevice().isEmpty()
+                || sockets.joiner().admissions().hasValidInvitation()) {
             openAsync();
         }
-        if (file.isLoaded()) {
-            senders.update(file.current(), device.name());
+        if (servicesView.isLoaded()) {
+            senders.update(servicesView.current(), device.name());
         }
         receiver.updateDialers();
     }
@@ -134,7 +134,7 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
     public void stop() {
         running = false;
         scheduler.shutdownNow();
-        original.close();
+        originalListener.close();
         receiver.close();
         senders.close();
     }

@@ -136,7 +136,7 @@ public record SendAnythingProperties(
      * Returns the address on which the port for other devices listens: the configured one, or else loopback with plain
      * text and all interfaces without it.
      */
-    String address() {
+    String listenAddress() {
         return !device.address().isEmpty() ? device.address() : plainText ? "127.0.0.1" : "0.0.0.0";
     }
 

@@ -24,26 +24,26 @@ final class TransferMeters implements MeterSource {
 
     private static final double MICROS_PER_SECOND = 1e6;
 
-    private final TransferList list;
+    private final TransferList transferList;
     private final DeviceSenders senders;
     private final Transfers transfers;
     private final Clock clock;
     private final MeterRegistry registry;
     private final BoundedMeters<String> meters;
     /** The send time of the oldest waiting kanban per device, in microseconds. */
-    private final Map<String, Long> oldest = new HashMap<>();
+    private final Map<String, Long> oldestSentMicros = new HashMap<>();
 
     private volatile Map<String, OneDevice> devices = Map.of();
-    private volatile Map<String, Double> ages = Map.of();
+    private volatile Map<String, Double> backlogAgeSeconds = Map.of();
 
     TransferMeters(
-            TransferList list,
+            TransferList transferList,
             DeviceSenders senders,
             Transfers transfers,
             Clock clock,
             MeterRegistry registry,
             int maxDevices) {
-        this.list = list;
+        this.transferList = transferList;
         this.senders = senders;
         this.transfers = transfers;
         this.clock = clock;
@@ -53,24 +53,24 @@ final class TransferMeters implements MeterSource {
 
     @Override
     public void refresh() {
-        devices = list.all().stream().collect(Collectors.toUnmodifiableMap(OneDevice::device, Function.identity()));
-        Map<String, DeviceSenderStatus> sending = senders.statuses();
+        devices = transferList.listDevices().stream().collect(Collectors.toUnmodifiableMap(OneDevice::device, Function.identity()));
+        Map<String, DeviceSenderStatus> senderStatuses = senders.statuses();
         long now = Micros.now(clock);
-        oldest.keySet().retainAll(devices.keySet());
+        oldestSentMicros.keySet().retainAll(devices.keySet());
         devices.forEach((name, device) -> {
-            DeviceSenderStatus status = sending.get(name);
+            DeviceSenderStatus status = senderStatuses.get(name);
             // Null means that the queue length is unknown. In that case, an idle sender keeps its previous time.
-            Long queued = device.queued();
-            if (status != null && status.busy()) {
-                oldest.put(name, Math.min(now, status.oldest()));
-            } else if (queued != null && queued > 0) {
+            Long queueLength = device.queued();
+            if (status != null && status.isBusy()) {
+                oldestSentMicros.put(name, Math.min(now, status.oldestSentMicros()));
+            } else if (queueLength != null && queueLength > 0) {
                 // Nothing is in flight while the device is unreachable, so the oldest kanban stays the same.
-                oldest.putIfAbsent(name, now);
-            } else if (queued != null) {
-                oldest.remove(name);
+                oldestSentMicros.putIfAbsent(name, now);
+            } else if (queueLength != null) {
+                oldestSentMicros.remove(name);
             }
         });
-        ages = oldest.entrySet().stream()
+        backlogAgeSeconds = oldestSentMicros.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey, entry -> Math.max(0, now - entry.getValue()) / MICROS_PER_SECOND));
         meters.update(devices.keySet().stream().sorted().toList());
@@ -78,20 +78,20 @@ final class TransferMeters implements MeterSource {
 
     private List<Meter> createMeters(String device) {
         return List.of(
-                AionMeter.BYTES_TO_DEVICE.counter(registry, transfers.traffic(device), peer -> peer.sent(), device),
+                AionMeter.BYTES_TO_DEVICE.counter(registry, transfers.traffic(device), peer -> peer.sentBytes(), device),
                 AionMeter.BYTES_FROM_DEVICE.counter(
-                        registry, transfers.traffic(device), peer -> peer.received(), device),
+                        registry, transfers.traffic(device), peer -> peer.receivedBytes(), device),
                 AionMeter.DEVICE_WAITING.gauge(
                         registry,
-                        () -> value(device, peer -> peer.queued() == null ? Double.NaN : peer.queued()),
+                        () -> metricValue(device, peer -> peer.queued() == null ? Double.NaN : peer.queued()),
                         device),
-                AionMeter.DEVICE_AGE.gauge(registry, () -> ages.getOrDefault(device, 0.0), device),
+                AionMeter.DEVICE_AGE.gauge(registry, () -> backlogAgeSeconds.getOrDefault(device, 0.0), device),
                 AionMeter.TRANSFERS.gauge(
-                        registry, () -> value(device, peer -> peer.transfers().size()), device));
+                        registry, () -> metricValue(device, peer -> peer.transfers().size()), device));
     }
 
-    private double value(String device, ToDoubleFunction<OneDevice> metric) {
-        OneDevice known = devices.get(device);
-        return known == null ? 0 : metric.applyAsDouble(known);
+    private double metricValue(String device, ToDoubleFunction<OneDevice> metric) {
+        OneDevice figures = devices.get(device);
+        return figures == null ? 0 : metric.applyAsDouble(figures);
     }
 }

@@ -17,35 +17,35 @@ import java.util.function.Supplier;
 final class TroubleMeters implements MeterSource {
 
     private final Supplier<List<DeviceTrouble>> troubles;
-    private final Duration interval;
+    private final Duration refreshInterval;
     private final BoundedMeters<List<String>> meters;
-    private long refreshedAt = System.nanoTime();
-    private volatile double count = Double.NaN;
+    private long refreshedAtNanos = System.nanoTime();
+    private volatile double alertCount = Double.NaN;
 
-    TroubleMeters(Supplier<List<DeviceTrouble>> troubles, Duration interval, MeterRegistry registry, int maxMeters) {
+    TroubleMeters(Supplier<List<DeviceTrouble>> troubles, Duration refreshInterval, MeterRegistry registry, int maxMeters) {
         this.troubles = troubles;
-        this.interval = interval;
+        this.refreshInterval = refreshInterval;
         meters = new BoundedMeters<>(
                 registry,
                 "troubles",
                 maxMeters,
                 tags -> List.of(AionMeter.TROUBLE.gauge(registry, () -> 1, tags.toArray(String[]::new))));
-        AionMeter.TROUBLES.gauge(registry, () -> count);
+        AionMeter.TROUBLES.gauge(registry, () -> alertCount);
     }
 
     @Override
     public void refresh() {
-        if (System.nanoTime() - refreshedAt < interval.toNanos()) {
+        if (System.nanoTime() - refreshedAtNanos < refreshInterval.toNanos()) {
             return;
         }
-        refreshedAt = System.nanoTime();
-        List<List<String>> open = troubles.get().stream()
+        refreshedAtNanos = System.nanoTime();
+        List<List<String>> tagsOfAlerts = troubles.get().stream()
                 .filter(alert -> !alert.kind().isEvent())
-                .map(TroubleMeters::tags)
+                .map(TroubleMeters::gaugeTags)
                 .distinct()
                 .toList();
-        meters.update(open);
-        count = open.size();
+        meters.update(tagsOfAlerts);
+        alertCount = tagsOfAlerts.size();
     }
 
     /**
@@ -53,7 +53,7 @@ final class TroubleMeters implements MeterSource {
      * {@code crashing} as {@code down}. A crash loop alternates between these two codes. If the tag changed with them,
      * an alerting rule in the monitoring system would restart its timer each time.
      */
-    private static List<String> tags(DeviceTrouble trouble) {
+    private static List<String> gaugeTags(DeviceTrouble trouble) {
         PipelineTrouble kind = PipelineTrouble.ofCode(trouble.identity().getFirst());
         return List.of(kind.code(), kind.severity(), trouble.subject(), trouble.worker());
     }

@@ -62,7 +62,7 @@ class WorkerLinkConfiguration {
                 api,
                 health,
                 new ProgramStore(home.root()),
-                device.view()::current,
+                device.servicesView()::current,
                 settings);
         // While the link is stable, tell the launcher that this version of AION reaches its master. The launcher then
         // does not roll the upgrade back.
@@ -73,7 +73,7 @@ class WorkerLinkConfiguration {
     @Bean
     WorkerLinks workerLinks(TrustedSockets sockets, ServiceBrokerClient broker, DeviceApi api, LinkSettings settings) {
         WorkerLinks links = new WorkerLinks(sockets.devices(), broker, api, settings);
-        sockets.onWorker(accepted -> links.serve(accepted.socket(), accepted.device(), accepted.refusal()));
+        sockets.setWorkerHandler(accepted -> links.serve(accepted.socket(), accepted.device(), accepted.refusalReason()));
         return links;
     }
 

@@ -80,7 +80,7 @@ class BrokenInputTest {
             devices.fill(DevicePair.RECORDER, 1, 2);
             soon().until(() -> arrived.size() == 2);
             assertThat(devices.fault()).isEmpty();
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }

@@ -45,7 +45,7 @@ class BrokenTransfersTest extends FileTransferFixture {
             assertThat(files.below(read.fileList().get(1))).hasSize(1_000);
             // Names and hashes take some.
             assertThat(proxy.passed.get()).isBetween((long) large, large + 7_000_000L + (cuts + 1) * CHUNK);
-            assertThat(receiving.fault()).isEmpty();
+            assertThat(receiving.portError()).isEmpty();
             assertThat(recorder.stats().repeated()).isZero();
         }
     }
@@ -67,7 +67,7 @@ class BrokenTransfersTest extends FileTransferFixture {
             proxy.release();
             soon().until(() -> arrived.size() == 4);
             assertThat(arrived.stream().map(each -> each.trail().id())).containsExactly("k5", "k0", "k1", "k2");
-            assertThat(receiving.fault()).isEmpty();
+            assertThat(receiving.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }
@@ -99,7 +99,7 @@ class BrokenTransfersTest extends FileTransferFixture {
                                     .hasSize(large));
             assertThat(arrived.get(0).kanban().fileList())
                     .isNotEqualTo(arrived.get(1).kanban().fileList());
-            assertThat(receiving.fault()).isEmpty();
+            assertThat(receiving.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }
@@ -124,7 +124,7 @@ class BrokenTransfersTest extends FileTransferFixture {
             try (DeviceReceiver again = devices.receive()) {
                 devices.send(proxy.port);
                 soon().until(() -> arrived.size() == 1);
-                assertThat(again.fault()).isEmpty();
+                assertThat(again.portError()).isEmpty();
             }
             assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst()))
                     .hasSameBinaryContentAs(file);
@@ -165,7 +165,7 @@ class BrokenTransfersTest extends FileTransferFixture {
                     soon().until(() -> files.below("recorder_1").isEmpty());
                 }
             }
-            assertThat(receiving.fault()).isEmpty();
+            assertThat(receiving.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }
@@ -182,11 +182,11 @@ class BrokenTransfersTest extends FileTransferFixture {
                 soon().until(() -> devices.fault().contains("its disk is full"));
                 devices.fill(DevicePair.BY_NAME, 5, 6);
                 soon().until(() -> arrived.size() == 1);
-                assertThat(full.fault()).isEmpty();
+                assertThat(full.portError()).isEmpty();
             }
             try (DeviceReceiver roomy = devices.receive()) {
                 soon().until(() -> arrived.size() == 3);
-                assertThat(roomy.fault()).isEmpty();
+                assertThat(roomy.portError()).isEmpty();
             }
             assertThat(arrived.stream().map(each -> each.trail().id())).containsExactly("k5", "k0", "k1");
             assertThat(recorder.isReading()).isTrue();

@@ -54,13 +54,13 @@ class DeviceDeliveryTest {
         try (KanbanReader recorder = devices.record(arrived)) {
             try (DeviceReceiver receiver = devices.receive()) {
                 soon().until(() -> arrived.size() >= 300);
-                assertThat(receiver.fault()).isEmpty();
+                assertThat(receiver.portError()).isEmpty();
             }
             soon().until(() -> !devices.fault().isEmpty());
             devices.fill(DevicePair.RECORDER, 300, 400);
             try (DeviceReceiver receiver = devices.receive()) {
                 soon().until(() -> arrived.size() >= 400);
-                assertThat(receiver.fault()).isEmpty();
+                assertThat(receiver.portError()).isEmpty();
             }
             assertThat(numbers(arrived)).isEqualTo(numbers(0, 400));
             assertThat(recorder.stats().repeated()).isZero();
@@ -89,7 +89,7 @@ class DeviceDeliveryTest {
             try (DeviceReceiver again = devices.receive()) {
                 soon().until(() -> arrived.size() >= 2_000);
                 soon().until(() -> devices.sender.countMessages(DevicePair.RECORDER) == 0);
-                assertThat(again.fault()).isEmpty();
+                assertThat(again.portError()).isEmpty();
             }
             assertThat(numbers(arrived)).isEqualTo(numbers(0, 2_000));
             assertThat(recorder.isReading()).isTrue();
@@ -109,12 +109,12 @@ class DeviceDeliveryTest {
                 int enough = stop;
                 try (DeviceReceiver receiver = devices.receive()) {
                     soon().until(() -> arrived.size() >= enough);
-                    assertThat(receiver.fault()).isEmpty();
+                    assertThat(receiver.portError()).isEmpty();
                 }
             }
             try (DeviceReceiver last = devices.receive()) {
                 soon().until(() -> arrived.size() >= 600);
-                assertThat(last.fault()).isEmpty();
+                assertThat(last.portError()).isEmpty();
             }
             assertThat(numbers(arrived)).isEqualTo(numbers(0, 600));
             assertThat(recorder.isReading()).isTrue();
@@ -139,7 +139,7 @@ class DeviceDeliveryTest {
                 soon().until(() -> arrived.size() >= 200);
                 assertThat(recorder.stats().repeated()).isZero();
             }
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
         }
         assertThat(numbers(arrived)).isEqualTo(numbers(0, 200));
     }
@@ -173,7 +173,7 @@ class DeviceDeliveryTest {
                 soon().until(() -> arrived.size() >= ids.size());
                 assertThat(recorder.isReading()).isTrue();
             }
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
         }
         assertThat(arrived.stream().map(each -> each.trail().id()).distinct()).containsExactlyElementsOf(ids);
     }
@@ -187,12 +187,12 @@ class DeviceDeliveryTest {
             try (DeviceReceiver other =
                     DeviceParts.receive(devices.receiver.amqp(), devices.port, "edge-3", devices.there, 0)) {
                 soon().until(() -> devices.fault().contains("is called 'edge-3'; correct addr"));
-                assertThat(other.fault()).isEmpty();
+                assertThat(other.portError()).isEmpty();
             }
             assertThat(devices.sender.countMessages(DevicePair.RECORDER)).isEqualTo(3);
             try (DeviceReceiver right = devices.receive()) {
                 soon().until(() -> arrived.size() >= 3);
-                assertThat(right.fault()).isEmpty();
+                assertThat(right.portError()).isEmpty();
             }
             assertThat(numbers(arrived)).isEqualTo(numbers(0, 3));
             assertThat(recorder.stats().repeated()).isZero();
@@ -211,7 +211,7 @@ class DeviceDeliveryTest {
             soon().until(() -> arrived.size() >= 4);
             assertThat(numbers(arrived)).containsExactlyInAnyOrderElementsOf(numbers(1, 5));
             soon().until(() -> devices.sender.countMessages(Names.DEAD) == 1);
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
         try (Connection connection = devices.sender.connect();

@@ -174,7 +174,7 @@ final class DevicePair implements AutoCloseable {
 
     /** Why kanban wait at edge-1; empty while they cross. */
     String fault() {
-        return Objects.requireNonNullElse(senders.faults().get("edge-2"), "not begun");
+        return Objects.requireNonNullElse(senders.waitReasons().get("edge-2"), "not begun");
     }
 
     /** edge-2 takes kanban in this process. */

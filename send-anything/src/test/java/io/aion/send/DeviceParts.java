@@ -42,7 +42,7 @@ final class DeviceParts {
     /** A device trusts another one, and lets it send to all microservices. */
     static void trust(Path home, String name, Path other, String otherName) throws IOException {
         try (TrustedSockets sockets = sockets(home, name)) {
-            String key = DeviceKey.loadOrCreate(other.resolve("devices")).id();
+            String key = DeviceKey.loadOrCreate(other.resolve("devices")).encodedPublicKey();
             sockets.devices().trust(otherName, key, name, Set.of(Permits.ALL));
         }
     }

@@ -15,7 +15,7 @@ public final class DeviceReceiverProcess {
         try (DeviceReceiver receiver =
                 DeviceParts.receive(args[0], Integer.parseInt(args[1]), "edge-2", Path.of(args[2]), 0)) {
             new CountDownLatch(1).await();
-            throw new IllegalStateException("never reached: " + receiver.fault());
+            throw new IllegalStateException("never reached: " + receiver.portError());
         }
     }
 }

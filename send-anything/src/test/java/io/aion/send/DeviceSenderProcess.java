@@ -12,7 +12,7 @@ public final class DeviceSenderProcess {
     public static void main(String[] args) throws InterruptedException {
         try (DeviceSenders senders = DeviceParts.sending(args[0], Path.of(args[2]), Integer.parseInt(args[1]))) {
             new CountDownLatch(1).await();
-            throw new IllegalStateException("never reached: " + senders.faults());
+            throw new IllegalStateException("never reached: " + senders.waitReasons());
         }
     }
 }

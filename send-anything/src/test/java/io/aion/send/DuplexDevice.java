@@ -25,12 +25,12 @@ public final class DuplexDevice implements AutoCloseable {
             receiver.start();
         }
         receiver.updateDialers();
-        senders.update(here.file(), name);
+        senders.update(here.servicesFile(), name);
     }
 
     /** Why kanban for that device wait; empty while they cross. */
     String fault(String device) {
-        return Objects.requireNonNull(senders.faults().get(device));
+        return Objects.requireNonNull(senders.waitReasons().get(device));
     }
 
     /** Where it can be reached; 0 if nowhere. */
@@ -49,7 +49,7 @@ public final class DuplexDevice implements AutoCloseable {
         try (DuplexDevice device =
                 new DuplexDevice(args[0], args[1], Path.of(args[2]), args[3], Integer.parseInt(args[4]))) {
             new CountDownLatch(1).await();
-            throw new IllegalStateException("never reached: " + device.receiver.fault());
+            throw new IllegalStateException("never reached: " + device.receiver.portError());
         }
     }
 }

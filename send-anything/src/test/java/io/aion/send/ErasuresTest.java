@@ -43,7 +43,7 @@ class ErasuresTest {
             devices.send();
             try (DeviceReceiver receiver = devices.receive()) {
                 DevicePair.soon().until(() -> devices.receiver.countMessages(Names.ERASURES_QUEUE) == 1);
-                assertThat(receiver.fault()).isEmpty();
+                assertThat(receiver.portError()).isEmpty();
             }
         }
     }

@@ -86,7 +86,7 @@ class FileTransferTest extends FileTransferFixture {
             soon().until(() -> !Files.exists(files.own.resolve("payload"))
                     || files.below(files.own.resolve("payload").toString()).isEmpty());
             assertThat(picture).exists();
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }
@@ -114,7 +114,7 @@ class FileTransferTest extends FileTransferFixture {
             // Those of one queue stay in order.
             assertThat(arrived.get(3).trail().id()).isEqualTo("k0");
             assertThat(arrived.get(4).trail().id()).isEqualTo("behind");
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }
@@ -136,7 +136,7 @@ class FileTransferTest extends FileTransferFixture {
             soon().until(() -> files.below("recorder_1/received").size() == ids.size());
             Path some = devices.there
                     .resolve("Data/recorder_1/received")
-                    .resolve(IncomingFileStore.key("edge-1", DevicePair.RECORDER, "k15"));
+                    .resolve(IncomingFileStore.transferKey("edge-1", DevicePair.RECORDER, "k15"));
             FileSystemUtils.deleteRecursively(some);
             try (KanbanReader recorder = devices.record(arrived)) {
                 soon().until(() -> arrived.size() >= ids.size());
@@ -147,7 +147,7 @@ class FileTransferTest extends FileTransferFixture {
                     .allSatisfy(
                             each -> assertThat(Path.of(each.kanban().fileList().getFirst()))
                                     .hasSize(1_000));
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
         }
     }
 
@@ -193,7 +193,7 @@ class FileTransferTest extends FileTransferFixture {
             }
             soon().until(() -> arrived.size() == bad.size());
             assertThat(devices.fault()).isEmpty();
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }
@@ -238,7 +238,7 @@ class FileTransferTest extends FileTransferFixture {
                     .allSatisfy(each -> assertThat(each).hasSize(20_000));
             assertThat(KanbanCodec.fromJson(arrived.getFirst().body()).dataPath())
                     .startsWith(devices.there.toString());
-            assertThat(receiver.fault()).isEmpty();
+            assertThat(receiver.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }

@@ -31,7 +31,7 @@ final class FrameLevelSender implements AutoCloseable {
         socket = new FrameSocket(new Socket("127.0.0.1", port), DeviceParts.SILENCE);
         socket.send(new Frame.Hello(1, name, "edge-2", 2));
         assertThat(socket.receive()).isEqualTo(new Frame.Welcome(2, 0));
-        socket.keepAlive();
+        socket.startHeartbeats();
     }
 
     FrameLevelSender offer(String kanban, long bytes) throws IOException {

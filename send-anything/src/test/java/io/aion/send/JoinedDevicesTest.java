@@ -121,7 +121,7 @@ class JoinedDevicesTest {
     /** As a device that wants to be sent kanban. */
     private static Frame greet(String name, int port) throws IOException {
         try (FrameSocket socket = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20))) {
-            socket.send(new Frame.Hello(Frame.MIN_VERSION, name, "edge-2", Frame.VERSION, 7));
+            socket.send(new Frame.Hello(Frame.MIN_VERSION, name, "edge-2", Frame.MAX_VERSION, 7));
             return socket.receive();
         }
     }

@@ -36,7 +36,7 @@ class OrderlyStopTest {
                     acks.holdAfter = 0;
                     send(devices, 1, 10);
                 }
-                soon().until(() -> !senders.faults().containsValue(""));
+                soon().until(() -> !senders.waitReasons().containsValue(""));
                 acks.cut();
                 acks.release();
                 soon().until(() -> devices.sender.countMessages(RECORDER) >= 9);
@@ -57,7 +57,7 @@ class OrderlyStopTest {
                 devices.send();
                 send(devices, 0, 1);
                 soon().until(() ->
-                        devices.senders().statuses().values().stream().noneMatch(DeviceSenderStatus::busy));
+                        devices.senders().statuses().values().stream().noneMatch(DeviceSenderStatus::isBusy));
                 confirms.holdAfter = 0;
                 send(devices, 1, 10);
 

@@ -11,7 +11,7 @@ import io.aion.send.incoming.DeviceReceiver;
 import io.aion.send.incoming.OriginalListener;
 import io.aion.send.outgoing.CancelResult;
 import io.aion.send.outgoing.DeviceSenderStatus;
-import io.aion.send.transfer.Traffic;
+import io.aion.send.transfer.DeviceTraffic;
 import io.aion.testing.OnRabbitMq;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -157,7 +157,7 @@ class OriginalDevicesTest {
                 soon().until(() -> arrived.size() == 2);
                 // Only an AION like this one is told the id.
                 assertThat(arrived.getFirst().trail().id()).isEqualTo("k40");
-                assertThat(updated.fault()).isEmpty();
+                assertThat(updated.portError()).isEmpty();
             }
             assertThat(recorder.isReading()).isTrue();
         }
@@ -175,14 +175,14 @@ class OriginalDevicesTest {
             devices.sendAtMost("20K");
             awaitUpload(devices, "paused");
 
-            assertThat(devices.senders().pause("edge-2", true)).isTrue();
+            assertThat(devices.senders().setPaused("edge-2", true)).isTrue();
             devices.sendAtMost("1000M");
             soon().until(() -> original.lines.size() == 1 && devices.sender.countMessages(DevicePair.RECORDER) == 2);
             assertThat(original.lines.getFirst()).contains("\"OK\"");
             assertThat(devices.fault()).startsWith("paused by a person");
 
             devices.sendAtMost("100K");
-            devices.senders().pause("edge-2", false);
+            devices.senders().setPaused("edge-2", false);
             awaitUpload(devices, "cancelled");
             assertThat(devices.senders().cancel("edge-2", "cancelled")).isEqualTo(CancelResult.DONE);
             assertThat(devices.dead().reason()).contains("cancelled by a person", "may have this one already");
@@ -194,9 +194,9 @@ class OriginalDevicesTest {
     }
 
     private static void awaitUpload(DevicePair devices, String kanban) {
-        Traffic traffic = devices.transfers.traffic("edge-2");
+        DeviceTraffic traffic = devices.transfers.traffic("edge-2");
         soon().until(() -> traffic.findOutgoing(kanban)
-                .filter(transfer -> transfer.transferred() > 0)
+                .filter(transfer -> transfer.transferredBytes() > 0)
                 .isPresent());
     }
 
@@ -216,7 +216,7 @@ class OriginalDevicesTest {
                     .satisfiesExactlyInAnyOrder(
                             line -> assertThat(line).contains("Failed", "large"),
                             line -> assertThat(line).contains("OK", "3.0"));
-            soon().until(() -> devices.senders().statuses().values().stream().noneMatch(DeviceSenderStatus::busy));
+            soon().until(() -> devices.senders().statuses().values().stream().noneMatch(DeviceSenderStatus::isBusy));
 
             // The connection stays open, and nothing arrives any more.
             proxy.holdAfter = 0;

@@ -29,7 +29,7 @@ class PriorityTest {
                 soon().until(() -> numbers(arrived).contains(1_009L));
                 devices.send();
                 soon().until(() -> arrived.size() >= 1_010);
-                assertThat(receiver.fault()).isEmpty();
+                assertThat(receiver.portError()).isEmpty();
                 assertThat(recorder.stats().repeated()).isZero();
             }
         }

@@ -139,7 +139,7 @@ class ReverseConnectionTest {
             soon().until(() -> there.size() == 500 && here.size() == 500);
             assertThat(numbers(there)).isEqualTo(numbers(0, 500));
             assertThat(numbers(here)).isEqualTo(numbers(0, 500));
-            assertThat(edge2.reachesRabbitMq()).isTrue();
+            assertThat(edge2.isRabbitMqConnected()).isTrue();
             assertThat(recorder.isReading() && second.isReading()).isTrue();
         }
     }
@@ -158,7 +158,7 @@ class ReverseConnectionTest {
             soon().until(() -> arrived.size() == 1);
             assertThat(proxy.cutAt).isEqualTo(Long.MAX_VALUE);
             assertThat(proxy.passed.get()).isBetween((long) bytes, bytes + (4L << 20));
-            assertThat(edge2.reachesRabbitMq() && recorder.isReading()).isTrue();
+            assertThat(edge2.isRabbitMqConnected() && recorder.isReading()).isTrue();
         }
     }
 
@@ -175,7 +175,7 @@ class ReverseConnectionTest {
             soon().until(() -> refused.get() > 1);
             devices.fill(DevicePair.RECORDER, 0, 10);
             soon().until(() -> arrived.size() == 10);
-            assertThat(edge2.reachesRabbitMq() && recorder.isReading()).isTrue();
+            assertThat(edge2.isRabbitMqConnected() && recorder.isReading()).isTrue();
         }
     }
 
@@ -196,7 +196,7 @@ class ReverseConnectionTest {
             proxy.holdAfter = Long.MAX_VALUE;
             soon().until(() -> arrived.size() == 20);
             assertThat(numbers(arrived)).isEqualTo(numbers(0, 20));
-            assertThat(edge2.reachesRabbitMq() && recorder.isReading()).isTrue();
+            assertThat(edge2.isRabbitMqConnected() && recorder.isReading()).isTrue();
         }
     }
 
@@ -233,7 +233,7 @@ class ReverseConnectionTest {
             devices.send();
             soon().until(() -> arrived.size() == 10);
             assertThat(numbers(arrived)).isEqualTo(numbers(0, 10));
-            assertThat(edge2.fault()).isEmpty();
+            assertThat(edge2.portError()).isEmpty();
             assertThat(recorder.isReading()).isTrue();
         }
     }
@@ -256,7 +256,7 @@ class ReverseConnectionTest {
                                                     "another device called 'edge-2' is connected",
                                                     "another deviceName"));
                 }
-                assertThat(first.reachesRabbitMq()).isTrue();
+                assertThat(first.isRabbitMqConnected()).isTrue();
             }
             soon().until(() -> !devices.fault().isEmpty());
             devices.fill(DevicePair.RECORDER, 10, 11);
@@ -330,7 +330,7 @@ class ReverseConnectionTest {
             // Longer than any pause between two attempts.
             old.setSoTimeout(1_000);
             assertThatThrownBy(old::accept).isInstanceOf(SocketTimeoutException.class);
-            assertThat(edge2.reachesRabbitMq()).isTrue();
+            assertThat(edge2.isRabbitMqConnected()).isTrue();
         }
     }
 }

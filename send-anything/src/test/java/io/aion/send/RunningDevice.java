@@ -84,7 +84,7 @@ final class RunningDevice implements AutoCloseable {
 
     /** Whether kanban are on their way that the other device has not answered. */
     boolean isSending() {
-        return context.getBean(DeviceSenders.class).statuses().values().stream().anyMatch(DeviceSenderStatus::busy);
+        return context.getBean(DeviceSenders.class).statuses().values().stream().anyMatch(DeviceSenderStatus::isBusy);
     }
 
     @Override

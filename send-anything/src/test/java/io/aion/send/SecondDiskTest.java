@@ -88,7 +88,7 @@ class SecondDiskTest extends FileTransferFixture {
                     devices.there.resolve("Data"),
                     Kanban.empty().withFiles(read.dataPath(), read.fileList()),
                     arrived.getFirst().trail())) {
-                assertThat(onward.bytes()).isEqualTo(3_000_000);
+                assertThat(onward.totalBytes()).isEqualTo(3_000_000);
             }
         }
     }

@@ -83,20 +83,20 @@ class TransferControlTest {
         devices.put(DevicePair.RECORDER, "behind", Kanban.empty());
         long begin = System.nanoTime();
         devices.sendAtMost("300K");
-        soon().until(() -> !transfers().isEmpty() && transfers().getFirst().transferred() > 0);
+        soon().until(() -> !transfers().isEmpty() && transfers().getFirst().transferredBytes() > 0);
         devices.put(DevicePair.URGENT, "small", with("small", 10_000));
         devices.put(DevicePair.URGENT, "plain", Kanban.empty());
         Transfer large = transfers().getFirst();
-        assertThat(large.identity().kanban()).isEqualTo("large");
-        assertThat(large.files()).isOne();
-        assertThat(large.bytes()).isEqualTo(6 * MB);
+        assertThat(large.identity().kanbanId()).isEqualTo("large");
+        assertThat(large.fileCount()).isOne();
+        assertThat(large.totalBytes()).isEqualTo(6 * MB);
         soon().until(() -> arrived.size() >= 2);
         devices.sendAtMost("2M");
         soon().until(() -> arrived.size() == 4);
         double seconds = (System.nanoTime() - begin) / 1e9;
         assertThat(ids()).containsExactly("small", "plain", "large", "behind");
         assertThat(seconds).isGreaterThan(2.8);
-        assertThat(devices.transfers.traffic("edge-2").sent()).isBetween(6L * MB, 6L * MB + 100_000);
+        assertThat(devices.transfers.traffic("edge-2").sentBytes()).isBetween(6L * MB, 6L * MB + 100_000);
         soon().until(() -> transfers().isEmpty());
     }
 
@@ -119,10 +119,10 @@ class TransferControlTest {
         devices.put(DevicePair.RECORDER, "large", with("large", 4 * MB));
         devices.fill(DevicePair.RECORDER, 1, 4);
         devices.sendAtMost("1M");
-        soon().until(() -> !transfers().isEmpty() && transfers().getFirst().transferred() > MB);
+        soon().until(() -> !transfers().isEmpty() && transfers().getFirst().transferredBytes() > MB);
         devices.sendAtMost("100K");
-        assertThat(devices.senders().pause("edge-3", true)).isFalse();
-        assertThat(devices.senders().pause("edge-2", true)).isTrue();
+        assertThat(devices.senders().setPaused("edge-3", true)).isFalse();
+        assertThat(devices.senders().setPaused("edge-2", true)).isTrue();
         assertThat(devices.fault()).isEqualTo("paused by a person; 'aionctl transfer resume edge-2' resumes sending");
         soon().until(() -> transfers().getFirst().isInterrupted());
 
@@ -134,12 +134,12 @@ class TransferControlTest {
         assertThat(devices.dead().reason()).contains("cancelled by a person");
         assertThat(arrived).isEmpty();
 
-        long before = devices.transfers.traffic("edge-2").sent();
-        devices.senders().pause("edge-2", false);
+        long before = devices.transfers.traffic("edge-2").sentBytes();
+        devices.senders().setPaused("edge-2", false);
         devices.put(DevicePair.RECORDER, "last", Kanban.empty());
         soon().until(() -> ids().contains("last"));
         assertThat(ids()).containsExactly("large", "k1", "k3", "last");
-        assertThat(devices.transfers.traffic("edge-2").sent() - before).isLessThan(3 * MB + 300_000);
+        assertThat(devices.transfers.traffic("edge-2").sentBytes() - before).isLessThan(3 * MB + 300_000);
         assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst())).hasSize(4 * MB);
     }
 }

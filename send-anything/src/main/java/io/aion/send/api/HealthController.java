@@ -15,13 +15,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class HealthController {
 
-    private final HealthWatch health;
-    private final HomeWatch home;
+    private final HealthWatch healthWatch;
+    private final HomeWatch homeWatch;
     private final AlertNotifier notifier;
 
-    public HealthController(HealthWatch health, HomeWatch home, AlertNotifier notifier) {
-        this.health = health;
-        this.home = home;
+    public HealthController(HealthWatch healthWatch, HomeWatch homeWatch, AlertNotifier notifier) {
+        this.healthWatch = healthWatch;
+        this.homeWatch = homeWatch;
         this.notifier = notifier;
     }
 
@@ -44,6 +44,6 @@ public final class HealthController {
     @GetMapping("/api/health")
     public DeviceHealth health(@RequestParam(defaultValue = "true") boolean readDead) {
         return new DeviceHealth(
-                health.current(readDead).troubles(), home.diskWrites().orElse(null), notifier.failure());
+                healthWatch.current(readDead).troubles(), homeWatch.diskWrites().orElse(null), notifier.failure());
     }
 }

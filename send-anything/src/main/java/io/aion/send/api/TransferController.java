@@ -27,19 +27,19 @@ import tools.jackson.databind.json.JsonMapper;
 @RequestMapping("/api/transfers")
 public final class TransferController {
 
-    private final TransferList list;
+    private final TransferList transferList;
     private final DeviceSenders senders;
-    private final EventSubscribers watchers;
+    private final EventSubscribers eventStreams;
 
     /**
      * Creates the controller.
      *
-     * @param service the context whose shutdown closes the event streams
+     * @param applicationContext the context whose shutdown closes the event streams
      */
-    public TransferController(TransferList list, DeviceSenders senders, ConfigurableApplicationContext service) {
-        this.list = list;
+    public TransferController(TransferList transferList, DeviceSenders senders, ConfigurableApplicationContext applicationContext) {
+        this.transferList = transferList;
         this.senders = senders;
-        this.watchers = new EventSubscribers("transfers", service);
+        this.eventStreams = new EventSubscribers("transfers", applicationContext);
     }
 
     /**
@@ -52,18 +52,18 @@ public final class TransferController {
     /** Lists all devices with their transfers. */
     @GetMapping
     List<TransferList.OneDevice> transfers() {
-        return list.all();
+        return transferList.listDevices();
     }
 
     /** Streams the list as server-sent events: once immediately, and then after changes, at most once a second. */
     @GetMapping("/events")
     @ResponseType(value = TransferList.OneDevice[].class, mediaType = "text/event-stream")
     void events(HttpServletResponse response) throws InterruptedException {
-        watchers.serveChanges(
+        eventStreams.serveChanges(
                 response,
                 null,
-                () -> JsonMapper.shared().writeValueAsString(list.all()),
-                (events, all) -> events.send("", all.getBytes(StandardCharsets.UTF_8)));
+                () -> JsonMapper.shared().writeValueAsString(transferList.listDevices()),
+                (events, json) -> events.send("", json.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Pauses or resumes sending to a device. */
@@ -74,7 +74,7 @@ public final class TransferController {
             throw ProblemException.badRequest("paused is missing: true or false");
         }
         try {
-            if (!senders.pause(device, asked.paused())) {
+            if (!senders.setPaused(device, asked.paused())) {
                 throw ProblemException.notFound("no microservice sends kanban to a device '" + device
                         + "'; 'aionctl get transfers' lists the devices");
             }
@@ -89,11 +89,11 @@ public final class TransferController {
     @DeleteMapping("/{device}/{kanban}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void cancel(@PathVariable String device, @PathVariable String kanban) throws InterruptedException {
-        CancelResult cancelled = senders.cancel(device, kanban);
-        if (cancelled == CancelResult.TOO_LATE) {
+        CancelResult result = senders.cancel(device, kanban);
+        if (result == CancelResult.TOO_LATE) {
             throw ProblemException.conflict("device '" + device + "' has all files of kanban " + kanban + " already");
         }
-        if (cancelled == CancelResult.UNKNOWN) {
+        if (result == CancelResult.UNKNOWN) {
             throw ProblemException.notFound("kanban " + kanban + " is not on its way to device '" + device
                     + "'; 'aionctl get transfers' lists those that are");
         }

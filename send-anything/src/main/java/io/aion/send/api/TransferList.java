@@ -2,7 +2,7 @@ package io.aion.send.api;
 
 import io.aion.send.outgoing.DeviceSenderStatus;
 import io.aion.send.outgoing.DeviceSenders;
-import io.aion.send.transfer.Traffic;
+import io.aion.send.transfer.DeviceTraffic;
 import io.aion.send.transfer.Transfer;
 import io.aion.send.transfer.Transfers;
 import java.time.Instant;
@@ -24,26 +24,26 @@ public final class TransferList {
      */
     private static final DeviceSenderStatus NO_SENDER = new DeviceSenderStatus(false, false, Long.MAX_VALUE, "");
 
-    private final Supplier<Set<String>> devices;
+    private final Supplier<Set<String>> deviceNames;
     private final DeviceSenders senders;
     private final Transfers transfers;
-    private final Function<Collection<String>, Optional<Long>> counts;
+    private final Function<Collection<String>, Optional<Long>> queueCounter;
 
     /**
      * Creates a list that is computed on demand.
      *
-     * @param devices provides the device names in services.yml
-     * @param counts returns the number of kanban in the given queues, or empty if unknown
+     * @param deviceNames provides the device names in services.yml
+     * @param queueCounter returns the number of kanban in the given queues, or empty if unknown
      */
     public TransferList(
-            Supplier<Set<String>> devices,
+            Supplier<Set<String>> deviceNames,
             DeviceSenders senders,
             Transfers transfers,
-            Function<Collection<String>, Optional<Long>> counts) {
-        this.devices = devices;
+            Function<Collection<String>, Optional<Long>> queueCounter) {
+        this.deviceNames = deviceNames;
         this.senders = senders;
         this.transfers = transfers;
-        this.counts = counts;
+        this.queueCounter = queueCounter;
     }
 
     /**
@@ -97,58 +97,58 @@ public final class TransferList {
             String why) {}
 
     /** Returns the devices in services.yml and any others that are sending files, sorted by name. */
-    public List<OneDevice> all() {
-        Map<String, DeviceSenderStatus> sending = senders.statuses();
+    public List<OneDevice> listDevices() {
+        Map<String, DeviceSenderStatus> senderStatuses = senders.statuses();
         Map<String, List<String>> queues = senders.queues();
-        Map<String, Traffic> traffic = transfers.all();
-        Set<String> names = new TreeSet<>(devices.get());
-        traffic.forEach((name, usage) -> {
+        Map<String, DeviceTraffic> traffic = transfers.all();
+        Set<String> names = new TreeSet<>(deviceNames.get());
+        traffic.forEach((name, deviceTraffic) -> {
             // Only a limited number of devices is tracked. The others share one entry with an empty name.
-            if (!name.isEmpty() && !usage.transfers().isEmpty()) {
+            if (!name.isEmpty() && !deviceTraffic.transfers().isEmpty()) {
                 names.add(name);
             }
         });
         return names.stream()
-                .map(name -> device(
+                .map(name -> toDeviceStatus(
                         name,
-                        sending.getOrDefault(name, NO_SENDER),
+                        senderStatuses.getOrDefault(name, NO_SENDER),
                         queues.getOrDefault(name, List.of()),
-                        traffic.getOrDefault(name, new Traffic())))
+                        traffic.getOrDefault(name, new DeviceTraffic())))
                 .toList();
     }
 
-    private OneDevice device(String name, DeviceSenderStatus status, List<String> queues, Traffic traffic) {
-        List<OneTransfer> active = traffic.transfers().stream()
-                .map(entry -> transfer(entry, status.why()))
+    private OneDevice toDeviceStatus(String name, DeviceSenderStatus status, List<String> queues, DeviceTraffic traffic) {
+        List<OneTransfer> activeTransfers = traffic.transfers().stream()
+                .map(entry -> toTransferStatus(entry, status.waitReason()))
                 .toList();
-        boolean busy = status.busy() || !active.isEmpty() || traffic.rate() > 0;
+        boolean isBusy = status.isBusy() || !activeTransfers.isEmpty() || traffic.bytesPerSecond() > 0;
         return new OneDevice(
                 name,
-                status.paused() ? "paused" : !status.why().isEmpty() ? "waiting" : busy ? "crossing" : "idle",
-                status.why(),
-                queues.isEmpty() ? Long.valueOf(0) : counts.apply(queues).orElse(null),
-                traffic.limit() == 0 ? null : traffic.limit(),
-                traffic.rate(),
-                active);
+                status.isPaused() ? "paused" : !status.waitReason().isEmpty() ? "waiting" : isBusy ? "crossing" : "idle",
+                status.waitReason(),
+                queues.isEmpty() ? Long.valueOf(0) : queueCounter.apply(queues).orElse(null),
+                traffic.rateLimit() == 0 ? null : traffic.rateLimit(),
+                traffic.bytesPerSecond(),
+                activeTransfers);
     }
 
-    private static OneTransfer transfer(Transfer transfer, String deviceReason) {
+    private static OneTransfer toTransferStatus(Transfer transfer, String deviceReason) {
         Transfer.Identity identity = transfer.identity();
-        long rate = transfer.rate();
-        long missing = Math.max(0, transfer.bytes() - transfer.transferred());
+        long rate = transfer.bytesPerSecond();
+        long remainingBytes = Math.max(0, transfer.totalBytes() - transfer.transferredBytes());
         return new OneTransfer(
-                identity.kanban(),
-                identity.flow(),
+                identity.kanbanId(),
+                identity.flowId(),
                 identity.service(),
-                identity.number(),
-                identity.out() ? "out" : "in",
-                transfer.files(),
-                transfer.bytes(),
-                transfer.transferred(),
+                identity.instanceNumber(),
+                identity.isOutgoing() ? "out" : "in",
+                transfer.fileCount(),
+                transfer.totalBytes(),
+                transfer.transferredBytes(),
                 rate,
                 // The remaining seconds, rounded up.
-                rate == 0 ? null : (missing + rate - 1) / rate,
-                identity.since(),
+                rate == 0 ? null : (remainingBytes + rate - 1) / rate,
+                identity.startedAt(),
                 transfer.isInterrupted() ? deviceReason : transfer.waitReason());
     }
 }

@@ -29,7 +29,7 @@ public final class TrustController {
     public interface DevicePort {
 
         /** Reloads services.yml, so that this device joins under its current name. */
-        void reloadFile();
+        void reloadServicesFile();
 
         /** Starts opening the port if necessary, without waiting. */
         void openAsync();
@@ -47,13 +47,13 @@ public final class TrustController {
     public record HostAndPort(String host, int port) {}
 
     private final TrustedSockets sockets;
-    private final MasterLink master;
-    private final DevicePort port;
+    private final MasterLink masterLink;
+    private final DevicePort devicePort;
 
-    public TrustController(TrustedSockets sockets, MasterLink master, DevicePort port) {
-        this.master = master;
+    public TrustController(TrustedSockets sockets, MasterLink masterLink, DevicePort devicePort) {
+        this.masterLink = masterLink;
         this.sockets = sockets;
-        this.port = port;
+        this.devicePort = devicePort;
     }
 
     /**
@@ -119,48 +119,48 @@ public final class TrustController {
             @Nullable Boolean only,
             @Nullable Boolean manage) {}
 
-    private interface Change<T> {
+    private interface TrustChange<T> {
         T run() throws IOException, InterruptedException;
     }
 
     /** Lists the trusted devices. */
     @GetMapping("/api/trust")
     List<Trusted> trusted() {
-        return sockets.devices().all().stream().map(this::view).toList();
+        return sockets.devices().joinedDevices().stream().map(this::toResponse).toList();
     }
 
     /** Creates an invitation code with which another device can join. */
     @PostMapping("/api/trust/invitations")
     Invited invite(@RequestBody Invite asked) {
-        Set<String> allow = validNames(asked.allow());
-        return change(() -> {
-            port.reloadFile();
-            HostAndPort detected = port.open();
+        Set<String> allowedServices = validateNames(asked.allow());
+        return applyChange(() -> {
+            devicePort.reloadServicesFile();
+            HostAndPort detected = devicePort.open();
             HostAndPort advertised = asked.address() == null || asked.address().isBlank()
                     ? detected
                     : parseAddress(asked.address(), detected.port());
             return new Invited(
-                    asked.devices() instanceof Integer count
+                    asked.devices() instanceof Integer deviceCount
                             ? sockets.joiner()
                                     .inviteMany(
                                             advertised.host(),
                                             advertised.port(),
-                                            count,
+                                            deviceCount,
                                             Objects.requireNonNullElse(asked.days(), 0))
-                            : sockets.joiner().invite(advertised.host(), advertised.port(), allow));
+                            : sockets.joiner().invite(advertised.host(), advertised.port(), allowedServices));
         });
     }
 
     /** Lists the devices that are waiting for admission. */
     @GetMapping("/api/trust/applicants")
     List<Admissions.Applicant> applicants() {
-        return sockets.joiner().admissions().waiting();
+        return sockets.joiner().admissions().applicants();
     }
 
     /** Admits a waiting device. It joins as a worker on its next attempt. */
     @PutMapping("/api/trust/applicants/{id}")
     List<Admissions.Applicant> admit(@PathVariable String id, @RequestBody Admit asked) {
-        return change(() -> {
+        return applyChange(() -> {
             sockets.joiner().admissions().admit(id, Objects.requireNonNullElse(asked.name(), ""));
             return applicants();
         });
@@ -169,63 +169,63 @@ public final class TrustController {
     /** Joins the device that issued an invitation code. */
     @PostMapping("/api/trust")
     Trusted join(@RequestBody Join asked) {
-        Set<String> allow = validNames(asked.allow());
-        return change(() -> {
-            port.reloadFile();
-            TrustedDevice joined = sockets.joiner().join(asked.code() == null ? "" : asked.code(), allow);
-            port.openAsync();
+        Set<String> allowedServices = validateNames(asked.allow());
+        return applyChange(() -> {
+            devicePort.reloadServicesFile();
+            TrustedDevice joined = sockets.joiner().join(asked.code() == null ? "" : asked.code(), allowedServices);
+            devicePort.openAsync();
             if (Boolean.TRUE.equals(asked.manage())) {
-                master.setManagedBy(joined.name(), true);
+                masterLink.setManagedBy(joined.name(), true);
             }
-            return view(joined);
+            return toResponse(joined);
         });
     }
 
     /** Changes a device's permissions. */
     @PutMapping("/api/trust/{name}")
     Trusted allow(@PathVariable String name, @RequestBody Allow asked) {
-        Set<String> allow = validNames(asked.allow());
+        Set<String> allowedServices = validateNames(asked.allow());
         TrustedDevices devices = sockets.devices();
-        return change(() -> {
+        return applyChange(() -> {
                     if (asked.manage() != null
-                            && devices.all().stream()
+                            && devices.joinedDevices().stream()
                                     .anyMatch(device -> device.name().equals(name))) {
-                        master.setManagedBy(name, asked.manage());
+                        masterLink.setManagedBy(name, asked.manage());
                     }
-                    return devices.allow(name, allow, Boolean.TRUE.equals(asked.only()));
+                    return devices.allow(name, allowedServices, Boolean.TRUE.equals(asked.only()));
                 })
-                .map(this::view)
-                .orElseThrow(() -> unknown(name));
+                .map(this::toResponse)
+                .orElseThrow(() -> unknownDevice(name));
     }
 
     /** Revokes the trust in a device, and closes its connections. */
     @DeleteMapping("/api/trust/{name}")
     void remove(@PathVariable String name) {
-        if (!change(() -> sockets.remove(name))) {
-            throw unknown(name);
+        if (!applyChange(() -> sockets.remove(name))) {
+            throw unknownDevice(name);
         }
     }
 
-    private Trusted view(TrustedDevice device) {
+    private Trusted toResponse(TrustedDevice device) {
         Optional<String> name = Optional.of(device.name());
         // Include the permissions that services.yml grants.
-        Set<String> allowed = sockets.devices().permits().devices().getOrDefault(device.name(), device.allowed());
+        Set<String> allowed = sockets.devices().permits().allowedByDevice().getOrDefault(device.name(), device.allowedServices());
         return new Trusted(
                 device.name(),
                 allowed.stream().sorted().toList(),
                 sockets.isConnected(device.name()),
-                device.seen(),
+                device.lastSeen(),
                 sockets.masterChoice().managingMaster().equals(name),
-                sockets.masterChoice().master().equals(name) ? master.disconnectReason() : "");
+                sockets.masterChoice().master().equals(name) ? masterLink.disconnectReason() : "");
     }
 
-    private static ProblemException unknown(String name) {
+    private static ProblemException unknownDevice(String name) {
         return ProblemException.notFound("no device '" + name + "' is joined; 'aionctl get devices' lists all");
     }
 
-    private static Set<String> validNames(@Nullable Set<String> given) {
-        Set<String> names = given == null ? Set.of() : given;
-        names.stream().filter(name -> !TrustedDevice.isName(name)).findFirst().ifPresent(name -> {
+    private static Set<String> validateNames(@Nullable Set<String> requested) {
+        Set<String> names = requested == null ? Set.of() : requested;
+        names.stream().filter(name -> !TrustedDevice.isValidName(name)).findFirst().ifPresent(name -> {
             throw ProblemException.badRequest("'" + name + "' can't be the name of a microservice");
         });
         return names;
@@ -235,21 +235,21 @@ public final class TrustController {
      * Parses {@code host:11012} or {@code [::1]:11012}. The forms {@code host}, {@code [::1]} and {@code ::1} get the
      * given port.
      */
-    private static HostAndPort parseAddress(String text, int port) {
+    private static HostAndPort parseAddress(String text, int defaultPort) {
         int colon = text.lastIndexOf(':');
         // Several colons without brackets are an IPv6 address without a port.
-        boolean noPort = colon < 0 || text.endsWith("]") || text.indexOf(':') != colon && !text.startsWith("[");
+        boolean hasNoPort = colon < 0 || text.endsWith("]") || text.indexOf(':') != colon && !text.startsWith("[");
         try {
             return new HostAndPort(
-                    (noPort ? text : text.substring(0, colon)).replaceAll("[\\[\\]]", ""),
-                    noPort ? port : Integer.parseInt(text.substring(colon + 1)));
+                    (hasNoPort ? text : text.substring(0, colon)).replaceAll("[\\[\\]]", ""),
+                    hasNoPort ? defaultPort : Integer.parseInt(text.substring(colon + 1)));
         } catch (NumberFormatException e) {
             throw ProblemException.badRequest("an address is HOST or HOST:PORT, not '" + text + "'");
         }
     }
 
     /** Runs a change, and converts its exceptions to HTTP errors. */
-    private static <T> T change(Change<T> change) {
+    private static <T> T applyChange(TrustChange<T> change) {
         try {
             return change.run();
         } catch (IllegalArgumentException e) {

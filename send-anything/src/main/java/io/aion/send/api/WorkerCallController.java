@@ -31,14 +31,14 @@ import tools.jackson.databind.json.JsonMapper;
 @RestController
 public final class WorkerCallController {
 
-    private static final String DEVICE_PATH = "/api/workers/{name}/api/**";
-    private static final String ALL_DEVICES = "/api/workers/*/";
+    private static final String WORKER_API_PATH = "/api/workers/{name}/api/**";
+    private static final String ALL_DEVICES_PREFIX = "/api/workers/*/";
 
-    private final DeviceCalls devices;
+    private final DeviceCalls deviceCalls;
     private final ApiGuard guard;
 
-    public WorkerCallController(DeviceCalls devices, ApiGuard guard) {
-        this.devices = devices;
+    public WorkerCallController(DeviceCalls deviceCalls, ApiGuard guard) {
+        this.deviceCalls = deviceCalls;
         this.guard = guard;
     }
 
@@ -46,11 +46,11 @@ public final class WorkerCallController {
      * Forwards a GET from a master to a worker, and returns the response. With the name {@code *}, the request goes to
      * all devices, and the result is a list of their responses.
      */
-    @GetMapping(DEVICE_PATH)
+    @GetMapping(WORKER_API_PATH)
     void get(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
-        if (request.getRequestURI().startsWith(request.getContextPath() + ALL_DEVICES)) {
-            List<DeviceAnswer> answers = devices.callAll(path(request));
+        if (request.getRequestURI().startsWith(request.getContextPath() + ALL_DEVICES_PREFIX)) {
+            List<DeviceAnswer> answers = deviceCalls.callAll(forwardedPath(request));
             response.setContentType("application/json");
             JsonMapper.shared().writeValue(response.getOutputStream(), answers);
         } else {
@@ -59,21 +59,21 @@ public final class WorkerCallController {
     }
 
     /** Forwards a POST from a master to a worker, and returns the response. */
-    @PostMapping(DEVICE_PATH)
+    @PostMapping(WORKER_API_PATH)
     void post(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
         forward(name, request, response);
     }
 
     /** Forwards a PUT from a master to a worker, and returns the response. */
-    @PutMapping(DEVICE_PATH)
+    @PutMapping(WORKER_API_PATH)
     void put(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
         forward(name, request, response);
     }
 
     /** Forwards a DELETE from a master to a worker, and returns the response. */
-    @DeleteMapping(DEVICE_PATH)
+    @DeleteMapping(WORKER_API_PATH)
     void delete(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
         forward(name, request, response);
@@ -82,12 +82,12 @@ public final class WorkerCallController {
     /** Traces a flow across the master and all workers. */
     @GetMapping("/api/workers/trace/{flow}")
     FlowAcrossDevices trace(@PathVariable("flow") String flow) throws InterruptedException, ExecutionException {
-        String escaped = UriText.encode(flow);
+        String encodedFlow = UriText.encode(flow);
         // Fetch the flow's dead letters in parallel with its trace.
         FutureTask<List<DeviceAnswer>> deadLetters =
-                new FutureTask<>(() -> devices.callAll("/api/dead?queue=dead,unrouted&flow=" + escaped));
+                new FutureTask<>(() -> deviceCalls.callAll("/api/dead?queue=dead,unrouted&flow=" + encodedFlow));
         Thread.ofVirtual().name("parked-of-flow").start(deadLetters);
-        List<DeviceAnswer> traces = devices.callAll("/api/trace/" + escaped);
+        List<DeviceAnswer> traces = deviceCalls.callAll("/api/trace/" + encodedFlow);
         if (traces.isEmpty()) {
             throw ProblemException.notFound("this device has no workers; GET /api/trace/FLOW has the flow");
         }
@@ -110,11 +110,11 @@ public final class WorkerCallController {
         byte[] body = ApiGuard.isReadOnly(request)
                 ? new byte[0]
                 : request.getInputStream().readAllBytes();
-        LinkAnswer answer = devices.callOne(
+        LinkAnswer answer = deviceCalls.callOne(
                 device,
                 new LinkCall(
                         request.getMethod(),
-                        path(request),
+                        forwardedPath(request),
                         headers,
                         body,
                         guard.hasToken(request),
@@ -135,7 +135,7 @@ public final class WorkerCallController {
      * Returns the undecoded path and query after {@code /api/workers/NAME}. Rejects a path that would make the worker
      * forward the request again.
      */
-    private static String path(HttpServletRequest request) {
+    private static String forwardedPath(HttpServletRequest request) {
         String path = request.getRequestURI()
                 .substring(request.getContextPath().length())
                 .replaceFirst("^(/[^/]*){3}", "");

@@ -22,27 +22,27 @@ import org.jspecify.annotations.Nullable;
 public final class ChunkPacker implements AutoCloseable {
 
     /** A file is split across chunks only if at least this many bytes fit into the current one. */
-    private static final int MIN_SEGMENT = 16 * 1024;
+    private static final int MIN_SEGMENT_BYTES = 16 * 1024;
 
     /** Limits how many large cached payloads are in memory at once. Each has up to 16 MiB, and is read in one piece. */
-    private static final Semaphore LARGE_PERMITS = new Semaphore(2);
+    private static final Semaphore LARGE_PAYLOAD_PERMITS = new Semaphore(2);
     /** Medium payloads have their own permits, so that they do not wait behind slow large ones. */
-    private static final Semaphore MEDIUM_PERMITS = new Semaphore(2);
+    private static final Semaphore MEDIUM_PAYLOAD_PERMITS = new Semaphore(2);
 
-    private static final int LARGE_BYTES = 4 << 20;
-    private static final int MEDIUM_BYTES = 1 << 20;
+    private static final int LARGE_PAYLOAD_BYTES = 4 << 20;
+    private static final int MEDIUM_PAYLOAD_BYTES = 1 << 20;
 
     private final OutgoingFiles files;
     private final Payloads payloads;
     private int entryIndex;
-    private long offset;
+    private long entryOffset;
     /** Index of the next hole of the current file. */
-    private int hole;
+    private int holeIndex;
 
     private long chunkCount;
-    private long bytes;
+    private long byteCount;
     private @Nullable FileChannel openFile;
-    private byte @Nullable [] cached;
+    private byte @Nullable [] cachedPayload;
     private @Nullable Semaphore heldPermit;
 
     /**
@@ -56,12 +56,12 @@ public final class ChunkPacker implements AutoCloseable {
     }
 
     /**
-     * Skips all chunks before {@code first}.
+     * Skips all chunks before {@code firstChunk}.
      *
      * @return false if there are fewer chunks
      */
-    public boolean skipTo(long first, ChunkFrame chunk) throws IOException, UnsendableException {
-        while (chunkCount < first) {
+    public boolean skipTo(long firstChunk, ChunkFrame chunk) throws IOException, UnsendableException {
+        while (chunkCount < firstChunk) {
             if (!pack(chunk, false)) {
                 return false;
             }
@@ -79,45 +79,45 @@ public final class ChunkPacker implements AutoCloseable {
     }
 
     /** Returns the number of chunks packed or skipped. */
-    public long chunks() {
+    public long chunkCount() {
         return chunkCount;
     }
 
     /** Returns the number of file bytes packed or skipped. */
-    public long bytes() {
-        return bytes;
+    public long byteCount() {
+        return byteCount;
     }
 
     /**
      * Fills one chunk with segments. A segment ends at a hole, at the end of its file, or at the end of the chunk.
      *
-     * @param reading false to only advance the position, without reading any data
+     * @param readsData false to only advance the position, without reading any data
      */
-    private boolean pack(ChunkFrame chunk, boolean reading) throws IOException, UnsendableException {
+    private boolean pack(ChunkFrame chunk, boolean readsData) throws IOException, UnsendableException {
         ByteBuffer out = chunk.begin();
-        while (entryIndex < files.items().size()) {
-            OutgoingEntry entry = files.items().get(entryIndex);
+        while (entryIndex < files.entries().size()) {
+            OutgoingEntry entry = files.entries().get(entryIndex);
             byte[] name = entry.name().getBytes(StandardCharsets.UTF_8);
             List<FileHole> holes = entry.holes();
-            boolean atHole = hole < holes.size() && holes.get(hole).start() == offset;
-            long from = atHole ? holes.get(hole).end() : offset;
-            int nextHole = atHole ? hole + 1 : hole;
-            long remaining = (nextHole < holes.size() ? holes.get(nextHole).start() : entry.size()) - from;
+            boolean isAtHole = holeIndex < holes.size() && holes.get(holeIndex).start() == entryOffset;
+            long from = isAtHole ? holes.get(holeIndex).end() : entryOffset;
+            int nextHoleIndex = isAtHole ? holeIndex + 1 : holeIndex;
+            long remaining = (nextHoleIndex < holes.size() ? holes.get(nextHoleIndex).start() : entry.size()) - from;
             // Skipping a hole takes a second header, for the empty segment below.
-            int capacity = out.remaining() - FileSegment.headerSize(name) * (atHole ? 2 : 1);
-            if (capacity < Math.min(remaining, MIN_SEGMENT) || capacity < 0) {
+            int capacity = out.remaining() - FileSegment.headerSize(name) * (isAtHole ? 2 : 1);
+            if (capacity < Math.min(remaining, MIN_SEGMENT_BYTES) || capacity < 0) {
                 break;
             }
-            if (atHole) {
+            if (isAtHole) {
                 // Before skipping the hole, send an empty segment at its start. When the receiver opens or reopens a
                 // file, it requires the segment's offset to be within the file's current length.
-                packSegment(entry, name, out, 0, reading);
+                packSegment(entry, name, out, 0, readsData);
             }
-            offset = from;
-            hole = nextHole;
-            packSegment(entry, name, out, (int) Math.min(remaining, capacity), reading);
-            if (offset == entry.size()) {
-                finish(entry, reading);
+            entryOffset = from;
+            holeIndex = nextHoleIndex;
+            packSegment(entry, name, out, (int) Math.min(remaining, capacity), readsData);
+            if (entryOffset == entry.size()) {
+                finishEntry(entry, readsData);
             }
         }
         if (chunk.isEmpty()) {
@@ -127,25 +127,25 @@ public final class ChunkPacker implements AutoCloseable {
         return true;
     }
 
-    private void packSegment(OutgoingEntry entry, byte[] name, ByteBuffer out, int length, boolean reading)
+    private void packSegment(OutgoingEntry entry, byte[] name, ByteBuffer out, int length, boolean readsData)
             throws IOException, UnsendableException {
-        if (reading) {
-            FileSegment.writeHeader(out, name, entry.folder(), entry.size(), offset, length);
+        if (readsData) {
+            FileSegment.writeHeader(out, name, entry.isFolder(), entry.size(), entryOffset, length);
             read(entry, out, length);
         } else {
             out.position(out.position() + FileSegment.headerSize(name) + length);
         }
-        offset += length;
-        bytes += length;
+        entryOffset += length;
+        byteCount += length;
     }
 
     private void read(OutgoingEntry entry, ByteBuffer out, int length) throws IOException, UnsendableException {
         if (length == 0) {
             return;
         }
-        Path source = entry.source();
+        Path source = entry.localPath();
         if (source == null) {
-            out.put(cached(entry), (int) offset, length);
+            out.put(loadCachedPayload(entry), (int) entryOffset, length);
             return;
         }
         FileChannel in = openFile;
@@ -155,40 +155,40 @@ public final class ChunkPacker implements AutoCloseable {
         }
         int limit = out.limit();
         out.limit(out.position() + length);
-        for (long from = offset; out.hasRemaining(); ) {
-            int read = in.read(out, from);
-            if (read < 0) {
-                throw OutgoingEntry.changed(source);
+        for (long from = entryOffset; out.hasRemaining(); ) {
+            int bytesRead = in.read(out, from);
+            if (bytesRead < 0) {
+                throw OutgoingEntry.modifiedError(source);
             }
-            from += read;
+            from += bytesRead;
         }
         out.limit(limit);
     }
 
-    private byte[] cached(OutgoingEntry entry) throws UnsendableException {
-        byte[] bytes = cached;
+    private byte[] loadCachedPayload(OutgoingEntry entry) throws UnsendableException {
+        byte[] bytes = cachedPayload;
         if (bytes == null) {
-            if (entry.size() > MEDIUM_BYTES) {
-                Semaphore slots = entry.size() > LARGE_BYTES ? LARGE_PERMITS : MEDIUM_PERMITS;
-                slots.acquireUninterruptibly();
-                heldPermit = slots;
+            if (entry.size() > MEDIUM_PAYLOAD_BYTES) {
+                Semaphore permits = entry.size() > LARGE_PAYLOAD_BYTES ? LARGE_PAYLOAD_PERMITS : MEDIUM_PAYLOAD_PERMITS;
+                permits.acquireUninterruptibly();
+                heldPermit = permits;
             }
             try {
                 bytes = files.readCached(entry, payloads);
             } catch (PayloadGone e) {
                 throw new UnsendableException(String.valueOf(e.getMessage()));
             }
-            cached = bytes;
+            cachedPayload = bytes;
         }
         return bytes;
     }
 
-    private void finish(OutgoingEntry entry, boolean read) throws IOException, UnsendableException {
+    private void finishEntry(OutgoingEntry entry, boolean wasRead) throws IOException, UnsendableException {
         close();
         entryIndex++;
-        offset = 0;
-        hole = 0;
-        if (read && !entry.folder()) {
+        entryOffset = 0;
+        holeIndex = 0;
+        if (wasRead && !entry.isFolder()) {
             entry.checkUnchanged();
         }
     }
@@ -196,7 +196,7 @@ public final class ChunkPacker implements AutoCloseable {
     /** Releases the current file or payload. The packer stays usable, and calls this itself after each entry. */
     @Override
     public void close() throws IOException {
-        cached = null;
+        cachedPayload = null;
         if (heldPermit != null) {
             heldPermit.release();
             heldPermit = null;

@@ -19,25 +19,25 @@ import org.jspecify.annotations.Nullable;
 final class DiskSyncer implements AutoCloseable {
 
     private static final int THREADS = 16;
-    private static final int IDLE_SECONDS = 5;
+    private static final int KEEP_ALIVE_SECONDS = 5;
     /**
      * Above this number of files, a batch syncs the whole file system once instead of each file. That also flushes the
      * data of other programs, so it does not pay off for a few files.
      */
     static final int SYNCFS_THRESHOLD = 100;
 
-    private final ThreadPoolExecutor threads;
+    private final ThreadPoolExecutor executor;
 
     DiskSyncer() {
-        threads = new ThreadPoolExecutor(
+        executor = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
-                IDLE_SECONDS,
+                KEEP_ALIVE_SECONDS,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(THREADS),
                 Thread.ofPlatform().daemon().name("disk-", 0).factory(),
                 new ThreadPoolExecutor.CallerRunsPolicy());
-        threads.allowCoreThreadTimeOut(true);
+        executor.allowCoreThreadTimeOut(true);
     }
 
     /** A group of writes within a transfer. Its callback runs when this batch and all earlier ones are on disk. */
@@ -46,16 +46,16 @@ final class DiskSyncer implements AutoCloseable {
          * The number of events that the batch still waits for: the call of {@link #end}, the completion of the previous
          * batch if there is one, and each running sync.
          */
-        private final AtomicInteger pending;
+        private final AtomicInteger pendingEvents;
 
         private volatile @Nullable IOException failure;
         private volatile Runnable onSynced = () -> {};
-        private int files;
+        private int fileCount;
         /** Syncs the files that were closed without an individual sync. */
-        private @Nullable FileSystemSync fileSystem;
+        private @Nullable FileSystemSync fileSystemSync;
 
-        private SyncBatch(int pending) {
-            this.pending = new AtomicInteger(pending);
+        private SyncBatch(int pendingEvents) {
+            this.pendingEvents = new AtomicInteger(pendingEvents);
         }
 
         /**
@@ -63,13 +63,13 @@ final class DiskSyncer implements AutoCloseable {
          *
          * @param folder a folder on the same file system
          */
-        void finish(FileChannel file, Path folder) throws IOException {
-            files++;
-            if (fileSystem == null && files > SYNCFS_THRESHOLD) {
-                fileSystem = FileSystemSync.open(folder).orElse(null);
+        void finishFile(FileChannel file, Path folder) throws IOException {
+            fileCount++;
+            if (fileSystemSync == null && fileCount > SYNCFS_THRESHOLD) {
+                fileSystemSync = FileSystemSync.open(folder).orElse(null);
             }
-            if (fileSystem == null) {
-                force(file, true);
+            if (fileSystemSync == null) {
+                syncInBackground(file, true);
             } else {
                 file.close();
             }
@@ -77,12 +77,12 @@ final class DiskSyncer implements AutoCloseable {
 
         /** Returns whether this batch syncs the whole file system. */
         boolean syncsFileSystem() {
-            return fileSystem != null;
+            return fileSystemSync != null;
         }
 
-        void force(FileChannel file, boolean closeAfter) {
-            pending.incrementAndGet();
-            threads.execute(() -> {
+        void syncInBackground(FileChannel file, boolean closeAfter) {
+            pendingEvents.incrementAndGet();
+            executor.execute(() -> {
                 try {
                     file.force(false);
                     if (closeAfter) {
@@ -114,11 +114,11 @@ final class DiskSyncer implements AutoCloseable {
                 callback.run();
                 next.countDown();
             };
-            FileSystemSync detached = detachFileSystem();
+            FileSystemSync detached = detachFileSystemSync();
             if (detached == null) {
                 countDown();
             } else {
-                threads.execute(() -> {
+                executor.execute(() -> {
                     try (detached) {
                         detached.sync();
                     } catch (IOException e) {
@@ -133,15 +133,15 @@ final class DiskSyncer implements AutoCloseable {
 
         /** Releases the resources of a batch that was not ended. */
         void discard() {
-            FileSystemSync detached = detachFileSystem();
+            FileSystemSync detached = detachFileSystemSync();
             if (detached != null) {
                 detached.close();
             }
         }
 
-        private synchronized @Nullable FileSystemSync detachFileSystem() {
-            FileSystemSync detached = fileSystem;
-            fileSystem = null;
+        private synchronized @Nullable FileSystemSync detachFileSystemSync() {
+            FileSystemSync detached = fileSystemSync;
+            fileSystemSync = null;
             return detached;
         }
 
@@ -152,32 +152,32 @@ final class DiskSyncer implements AutoCloseable {
         }
 
         private void countDown() {
-            if (pending.decrementAndGet() == 0) {
+            if (pendingEvents.decrementAndGet() == 0) {
                 onSynced.run();
             }
         }
     }
 
     /** Returns the first batch of a transfer. */
-    SyncBatch begin() {
+    SyncBatch firstBatch() {
         // The first batch waits only for its own end.
         return new SyncBatch(1);
     }
 
     /**
-     * Syncs all folders in a tree. With {@code filesToo}, also syncs the files. That is needed for files that were
+     * Syncs all folders in a tree. With {@code includeFiles}, also syncs the files. That is needed for files that were
      * written before a crash.
      */
-    static void forceAll(Path folder, SyncBatch batch, boolean filesToo) throws IOException {
-        if (batch.syncsFileSystem() && !filesToo) {
+    static void syncTree(Path folder, SyncBatch batch, boolean includeFiles) throws IOException {
+        if (batch.syncsFileSystem() && !includeFiles) {
             return;
         }
-        try (var all = Files.walk(folder)) {
-            for (Path path : (Iterable<Path>) all::iterator) {
+        try (var paths = Files.walk(folder)) {
+            for (Path path : (Iterable<Path>) paths::iterator) {
                 if (Files.isDirectory(path)) {
-                    batch.force(FileChannel.open(path, StandardOpenOption.READ), true);
-                } else if (filesToo) {
-                    batch.force(FileChannel.open(path, StandardOpenOption.WRITE), true);
+                    batch.syncInBackground(FileChannel.open(path, StandardOpenOption.READ), true);
+                } else if (includeFiles) {
+                    batch.syncInBackground(FileChannel.open(path, StandardOpenOption.WRITE), true);
                 }
             }
         }
@@ -185,6 +185,6 @@ final class DiskSyncer implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdown();
+        executor.shutdown();
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 record FileHole(long start, long end) {
 
     /** A shorter hole counts as data: it saves little, and a file can have millions of them. */
-    static final int MIN_LENGTH = 64 * 1024;
+    static final int MIN_LENGTH_BYTES = 64 * 1024;
 
     /** The maximum number of holes per kanban, which take about 3 MB of memory. Further holes count as data. */
     static final int MAX_HOLES = 100_000;
@@ -29,19 +29,19 @@ record FileHole(long start, long end) {
      * @return the holes; empty if the system cannot detect them
      */
     static List<FileHole> find(Path file, long size, int maxHoles) {
-        LinuxFile opened = size < MIN_FILE_SIZE ? null : LinuxFile.open(file).orElse(null);
-        if (opened == null) {
+        LinuxFile nativeFile = size < MIN_FILE_SIZE ? null : LinuxFile.open(file).orElse(null);
+        if (nativeFile == null) {
             return List.of();
         }
         List<FileHole> holes = new ArrayList<>();
-        try (opened) {
-            for (long start = opened.nextHole(0); start >= 0 && holes.size() < maxHoles; ) {
-                long end = Math.min(opened.nextData(start), size - 1);
-                if (end - start >= MIN_LENGTH) {
+        try (nativeFile) {
+            for (long start = nativeFile.nextHole(0); start >= 0 && holes.size() < maxHoles; ) {
+                long end = Math.min(nativeFile.nextData(start), size - 1);
+                if (end - start >= MIN_LENGTH_BYTES) {
                     holes.add(new FileHole(start, end));
                 }
                 // -1 ends the loop, after a failed seek or at the end of the file.
-                start = end <= start || end == size - 1 ? -1 : opened.nextHole(end);
+                start = end <= start || end == size - 1 ? -1 : nativeFile.nextHole(end);
             }
         }
         return List.copyOf(holes);

@@ -31,23 +31,23 @@ final class FilePlacement {
      * Returns the two possible staging folders. The second lies in the subfolder {@code received}, and is used if that
      * subfolder is on another mount.
      */
-    static List<Path> stagingFolders(Path owner) {
+    static List<Path> stagingFolders(Path instanceFolder) {
         return List.of(
-                owner.resolve(STAGING),
-                owner.resolve(IncomingFileStore.RECEIVED).resolve(STAGING));
+                instanceFolder.resolve(STAGING),
+                instanceFolder.resolve(IncomingFileStore.RECEIVED_FOLDER).resolve(STAGING));
     }
 
     /** Creates the staging folder of a transfer, on the disk of its final location. */
-    static Path stage(Path owner, String key) throws IOException {
-        List<Path> staging = stagingFolders(owner);
-        Path own = staging.getFirst().resolve(key);
-        if (!isOtherMount(owner, owner.resolve(IncomingFileStore.RECEIVED))) {
-            return Files.createDirectories(own);
+    static Path createStagingFolder(Path instanceFolder, String transferKey) throws IOException {
+        List<Path> candidates = stagingFolders(instanceFolder);
+        Path defaultFolder = candidates.getFirst().resolve(transferKey);
+        if (!isOtherMount(instanceFolder, instanceFolder.resolve(IncomingFileStore.RECEIVED_FOLDER))) {
+            return Files.createDirectories(defaultFolder);
         }
         // Discard anything that was staged before the subfolder "received" got its own mount. The remaining files may
         // not fit on the old disk.
-        FileSystemUtils.deleteRecursively(own);
-        return Files.createDirectories(staging.getLast().resolve(key));
+        FileSystemUtils.deleteRecursively(defaultFolder);
+        return Files.createDirectories(candidates.getLast().resolve(transferKey));
     }
 
     /**
@@ -70,38 +70,38 @@ final class FilePlacement {
     /**
      * Moves the complete files and payloads to their final location.
      *
-     * @param folder the staging folder from {@link #stage}
+     * @param stagingFolder the staging folder from {@link #createStagingFolder}
      */
-    static void move(Path folder, Path owner, String key) throws IOException {
-        Path files = folder.resolve(TransferPaths.FILES);
+    static void moveIntoPlace(Path stagingFolder, Path instanceFolder, String transferKey) throws IOException {
+        Path files = stagingFolder.resolve(TransferPaths.FILES_FOLDER);
         if (Files.exists(files)) {
-            Path received = ensureFolder(owner, IncomingFileStore.RECEIVED);
+            Path received = ensureFolder(instanceFolder, IncomingFileStore.RECEIVED_FOLDER);
             // Remove the files of an earlier delivery, in case a user has resent the kanban.
-            FileSystemUtils.deleteRecursively(received.resolve(key));
+            FileSystemUtils.deleteRecursively(received.resolve(transferKey));
             // The files that arrived first may be days old. New timestamps keep the data-sweeper from deleting them
             // before their kanban arrives.
             FileTime now = FileTime.from(Instant.now());
             walk(files, file -> Files.setLastModifiedTime(file, now));
-            rename(files, received.resolve(key), folder);
+            moveAtomically(files, received.resolve(transferKey), stagingFolder);
             AtomicFile.fsync(received);
         }
-        Path payloads = folder.resolve(TransferPaths.PAYLOADS);
+        Path payloads = stagingFolder.resolve(TransferPaths.PAYLOAD_FOLDER);
         if (Files.exists(payloads)) {
-            Path destination = ensureFolder(owner, TransferPaths.PAYLOADS);
+            Path destination = ensureFolder(instanceFolder, TransferPaths.PAYLOAD_FOLDER);
             try (var entries = Files.newDirectoryStream(payloads)) {
                 for (Path payload : entries) {
-                    rename(payload, destination.resolve(payload.getFileName()), folder);
+                    moveAtomically(payload, destination.resolve(payload.getFileName()), stagingFolder);
                 }
             }
             AtomicFile.fsync(destination);
         }
     }
 
-    private static Path ensureFolder(Path owner, String name) throws IOException {
-        Path destination = owner.resolve(name);
+    private static Path ensureFolder(Path instanceFolder, String name) throws IOException {
+        Path destination = instanceFolder.resolve(name);
         if (!Files.isDirectory(destination)) {
             Files.createDirectories(destination);
-            AtomicFile.fsync(owner);
+            AtomicFile.fsync(instanceFolder);
         }
         return destination;
     }
@@ -110,24 +110,24 @@ final class FilePlacement {
      * Moves a file or folder. Across disks, it copies the source and then deletes it. After a crash, source and target
      * are each either complete or missing.
      */
-    private static void rename(Path source, Path target, Path transfer) throws IOException {
+    private static void moveAtomically(Path source, Path target, Path stagingFolder) throws IOException {
         try {
             Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (AtomicMoveNotSupportedException e) {
-            Path part = target.resolveSibling("." + target.getFileName() + ".part");
-            Path copied = transfer.resolve("copied");
-            FileSystemUtils.deleteRecursively(part);
+            Path partialCopy = target.resolveSibling("." + target.getFileName() + ".part");
+            Path sourceToDelete = stagingFolder.resolve("copied");
+            FileSystemUtils.deleteRecursively(partialCopy);
             try {
-                walk(source, path -> copy(path, part.resolve(source.relativize(path))));
-                walk(part, AtomicFile::fsync);
-                Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+                walk(source, path -> copy(path, partialCopy.resolve(source.relativize(path))));
+                walk(partialCopy, AtomicFile::fsync);
+                Files.move(partialCopy, target, StandardCopyOption.ATOMIC_MOVE);
             } finally {
-                FileSystemUtils.deleteRecursively(part);
+                FileSystemUtils.deleteRecursively(partialCopy);
             }
             AtomicFile.fsync(Objects.requireNonNull(target.getParent()));
-            FileSystemUtils.deleteRecursively(copied);
+            FileSystemUtils.deleteRecursively(sourceToDelete);
             // Rename the source before deleting it, so that a crash cannot leave it half deleted.
-            FileSystemUtils.deleteRecursively(Files.move(source, copied, StandardCopyOption.ATOMIC_MOVE));
+            FileSystemUtils.deleteRecursively(Files.move(source, sourceToDelete, StandardCopyOption.ATOMIC_MOVE));
         }
     }
 
@@ -160,8 +160,8 @@ final class FilePlacement {
     }
 
     private static void walk(Path root, PathAction action) throws IOException {
-        try (Stream<Path> all = Files.walk(root)) {
-            for (Path path : (Iterable<Path>) all::iterator) {
+        try (Stream<Path> paths = Files.walk(root)) {
+            for (Path path : (Iterable<Path>) paths::iterator) {
                 action.apply(path);
             }
         } catch (UncheckedIOException e) {

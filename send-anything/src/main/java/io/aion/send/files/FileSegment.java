@@ -9,35 +9,35 @@ import java.nio.charset.StandardCharsets;
  * An element of a chunk (the unit in which files are sent to another device): a folder, or a part of a file.
  *
  * @param name the path relative to the transfer's folder
- * @param folder whether this is a folder, in which case the remaining components are unused
- * @param size the size of the whole file
+ * @param isFolder whether this is a folder, in which case the remaining components are unused
+ * @param fileSize the size of the whole file
  * @param offset the offset of this part in the file
  * @param data the content, as a view of the chunk's buffer
  */
-record FileSegment(String name, boolean folder, long size, long offset, ByteBuffer data) {
+record FileSegment(String name, boolean isFolder, long fileSize, long offset, ByteBuffer data) {
 
-    private static final byte FOLDER = 'd';
-    private static final byte FILE = 'f';
+    private static final byte KIND_FOLDER = 'd';
+    private static final byte KIND_FILE = 'f';
     /** The header without the name: kind, length of the name, file size, offset and length of the data. */
-    private static final int FIXED_HEADER = 1 + Integer.BYTES + Long.BYTES + Long.BYTES + Integer.BYTES;
+    private static final int FIXED_HEADER_BYTES = 1 + Integer.BYTES + Long.BYTES + Long.BYTES + Integer.BYTES;
 
     /** Returns the size of a segment's header. */
     static int headerSize(byte[] name) {
-        return FIXED_HEADER + name.length;
+        return FIXED_HEADER_BYTES + name.length;
     }
 
     /** Writes a segment's header. The caller appends the data. */
-    static void writeHeader(ByteBuffer out, byte[] name, boolean folder, long size, long offset, int length) {
-        out.put(folder ? FOLDER : FILE)
+    static void writeHeader(ByteBuffer out, byte[] name, boolean isFolder, long fileSize, long offset, int length) {
+        out.put(isFolder ? KIND_FOLDER : KIND_FILE)
                 .putInt(name.length)
                 .put(name)
-                .putLong(size)
+                .putLong(fileSize)
                 .putLong(offset)
                 .putInt(length);
     }
 
     /** Truncates a name for an error message. */
-    static String shortened(String name) {
+    static String abbreviate(String name) {
         return name.length() <= 200 ? name : name.substring(0, 200) + "...";
     }
 
@@ -47,7 +47,7 @@ record FileSegment(String name, boolean folder, long size, long offset, ByteBuff
      */
     FileSegment withoutZeros() {
         int length = data.remaining();
-        if (length < FileHole.MIN_LENGTH || data.getLong(data.limit() - Long.BYTES) != 0) {
+        if (length < FileHole.MIN_LENGTH_BYTES || data.getLong(data.limit() - Long.BYTES) != 0) {
             return this;
         }
         for (int position = data.position(); position < data.limit() - Long.BYTES; position += Long.BYTES) {
@@ -55,20 +55,20 @@ record FileSegment(String name, boolean folder, long size, long offset, ByteBuff
                 return this;
             }
         }
-        return new FileSegment(name, folder, size, offset + length - 1, data.slice(data.limit() - 1, 1));
+        return new FileSegment(name, isFolder, fileSize, offset + length - 1, data.slice(data.limit() - 1, 1));
     }
 
     /** Reads the next segment of a chunk. */
-    static FileSegment next(ByteBuffer in) throws ProtocolViolationException {
+    static FileSegment read(ByteBuffer in) throws ProtocolViolationException {
         try {
             byte kind = in.get();
             byte[] name = new byte[readLength(in)];
             in.get(name);
-            long size = in.getLong();
+            long fileSize = in.getLong();
             long offset = in.getLong();
             ByteBuffer data = in.slice(in.position() + Integer.BYTES, readLength(in));
             in.position(in.position() + data.remaining());
-            return new FileSegment(new String(name, StandardCharsets.UTF_8), kind == FOLDER, size, offset, data);
+            return new FileSegment(new String(name, StandardCharsets.UTF_8), kind == KIND_FOLDER, fileSize, offset, data);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw new ProtocolViolationException("a chunk ends before its segments do");
         }

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
  */
 final class FileSystemSync implements AutoCloseable {
 
-    private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+).*");
+    private static final Pattern VERSION_PATTERN = Pattern.compile("(\\d+)\\.(\\d+).*");
     /** Linux 5.8, as major * 1,000 + minor. Before that version, {@code syncfs} did not report write errors. */
-    private static final int MIN_KERNEL = 5_008;
+    private static final int MIN_KERNEL_VERSION = 5_008;
 
     /**
      * The file systems on which {@code syncfs} is known to wait for the disk. On FUSE, for example, it may not wait.
      */
-    private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs", "btrfs", "f2fs");
+    private static final Set<String> SUPPORTED_FILE_SYSTEMS = Set.of("ext4", "xfs", "btrfs", "f2fs");
 
     private static final boolean KERNEL_SUPPORTED = isKernelSupported();
 
@@ -32,9 +32,9 @@ final class FileSystemSync implements AutoCloseable {
     }
 
     private static boolean isKernelSupported() {
-        Matcher version = VERSION.matcher(System.getProperty("os.version"));
+        Matcher version = VERSION_PATTERN.matcher(System.getProperty("os.version"));
         return version.matches()
-                && Integer.parseInt(version.group(1)) * 1_000 + Integer.parseInt(version.group(2)) >= MIN_KERNEL;
+                && Integer.parseInt(version.group(1)) * 1_000 + Integer.parseInt(version.group(2)) >= MIN_KERNEL_VERSION;
     }
 
     /**
@@ -44,7 +44,7 @@ final class FileSystemSync implements AutoCloseable {
      */
     static Optional<FileSystemSync> open(Path folder) throws IOException {
         return KERNEL_SUPPORTED
-                        && FILE_SYSTEMS.contains(Files.getFileStore(folder).type())
+                        && SUPPORTED_FILE_SYSTEMS.contains(Files.getFileStore(folder).type())
                 ? LinuxFile.open(folder).map(FileSystemSync::new)
                 : Optional.empty();
     }

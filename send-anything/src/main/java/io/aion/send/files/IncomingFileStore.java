@@ -24,13 +24,13 @@ import org.springframework.util.FileSystemUtils;
  * (data-sweeper) never touches, and then moved to {@code Data/<owner>/received}. The owner is the microservice instance
  * that receives them. {@link FilePlacement} chooses the staging folder.
  *
- * <p>A <em>transfer</em> carries the files of one kanban. Its folder is named by its {@link #key}, and contains a
+ * <p>A <em>transfer</em> carries the files of one kanban. Its folder is named by its {@link #transferKey}, and contains a
  * {@link ProgressFile}, from which an interrupted transfer resumes.
  */
 public final class IncomingFileStore implements AutoCloseable {
 
-    static final String PROGRESS = "progress";
-    static final String RECEIVED = "received";
+    static final String PROGRESS_FILE = "progress";
+    static final String RECEIVED_FOLDER = "received";
 
     private static final Logger LOG = LoggerFactory.getLogger(IncomingFileStore.class);
 
@@ -42,37 +42,37 @@ public final class IncomingFileStore implements AutoCloseable {
      */
     private static final Duration INCOMPLETE_TTL = Duration.ofDays(7);
 
-    private final Path data;
-    private final long keepFree;
+    private final Path dataFolder;
+    private final long minFreeBytes;
     private final DiskSyncer syncer = new DiskSyncer();
-    private final Map<String, IncomingFiles> active = new HashMap<>();
+    private final Map<String, IncomingFiles> activeTransfers = new HashMap<>();
 
     /**
      * Creates the store.
      *
-     * @param data the folder {@code AION_HOME/Data}
-     * @param keepFree the bytes that must stay free on the disk
+     * @param dataFolder the folder {@code AION_HOME/Data}
+     * @param minFreeBytes the bytes that must stay free on the disk
      */
-    public IncomingFileStore(Path data, long keepFree) {
-        this.data = data;
-        this.keepFree = keepFree;
+    public IncomingFileStore(Path dataFolder, long minFreeBytes) {
+        this.dataFolder = dataFolder;
+        this.minFreeBytes = minFreeBytes;
     }
 
     /**
      * Derives the key of a transfer, which is the name of its folder. It is a hash, so that the sender cannot choose
      * the name.
      */
-    public static String key(String device, String queue, String kanban) {
-        return KanbanId.derive(kanban, device + '\0' + queue, 0, 0);
+    public static String transferKey(String device, String queue, String kanbanId) {
+        return KanbanId.derive(kanbanId, device + '\0' + queue, 0, 0);
     }
 
-    public Path folder(String owner) {
-        return data.resolve(owner);
+    public Path instanceFolder(String owner) {
+        return dataFolder.resolve(owner);
     }
 
     /** Returns the final location of a kanban's files. */
     public Path destination(String owner, String key) {
-        return folder(owner).resolve(RECEIVED).resolve(key);
+        return instanceFolder(owner).resolve(RECEIVED_FOLDER).resolve(key);
     }
 
     /**
@@ -94,22 +94,22 @@ public final class IncomingFileStore implements AutoCloseable {
      * Registers a transfer if the disk has space for it.
      *
      * @param fingerprint a hash of the files' names, sizes and timestamps
-     * @param fresh whether the sender starts with the first chunk regardless of earlier progress
+     * @param fromStart whether the sender starts with the first chunk regardless of earlier progress
      */
-    private synchronized IncomingFiles begin(String owner, String key, long fingerprint, long bytes, boolean fresh)
+    private synchronized IncomingFiles begin(String owner, String key, long fingerprint, long bytes, boolean fromStart)
             throws IOException {
-        IncomingFiles previous = active.remove(owner + "/" + key);
+        IncomingFiles previous = activeTransfers.remove(owner + "/" + key);
         if (previous != null) {
             previous.close();
         }
-        IncomingFiles incoming = new IncomingFiles(folder(owner), key, fingerprint, bytes, fresh, syncer, keepFree);
+        IncomingFiles incoming = new IncomingFiles(instanceFolder(owner), key, fingerprint, bytes, fromStart, syncer, minFreeBytes);
         try {
             checkFreeSpace(incoming.disk(), incoming.remainingBytes());
         } catch (IOException e) {
             incoming.close();
             throw e;
         }
-        active.put(owner + "/" + key, incoming);
+        activeTransfers.put(owner + "/" + key, incoming);
         return incoming;
     }
 
@@ -120,21 +120,21 @@ public final class IncomingFileStore implements AutoCloseable {
      */
     synchronized void reserve(IncomingFiles incoming, long bytes) throws IOException {
         checkFreeSpace(incoming.disk(), bytes);
-        incoming.announce(bytes);
+        incoming.addAnnouncedBytes(bytes);
     }
 
-    private void checkFreeSpace(ReceivingDisk disk, long bytes) throws IOException {
-        long reserved = active.values().stream()
+    private void checkFreeSpace(ReceivingDisk disk, long requiredBytes) throws IOException {
+        long reservedBytes = activeTransfers.values().stream()
                 .filter(other -> other.disk().equals(disk))
                 .mapToLong(IncomingFiles::remainingBytes)
                 .sum();
-        disk.requireSpace(bytes, reserved);
+        disk.requireSpace(requiredBytes, reservedBytes);
     }
 
     /** Releases a completed or interrupted transfer, and keeps its files. */
     public void release(IncomingFiles incoming) {
         synchronized (this) {
-            active.values().remove(incoming);
+            activeTransfers.values().remove(incoming);
         }
         try {
             incoming.close();
@@ -145,29 +145,29 @@ public final class IncomingFileStore implements AutoCloseable {
 
     /** Releases a transfer and deletes its staged files, unless another connection has taken it over. */
     public synchronized void discard(IncomingFiles incoming) throws IOException {
-        if (active.values().remove(incoming)) {
+        if (activeTransfers.values().remove(incoming)) {
             incoming.discard();
         }
     }
 
     /** Forgets that a kanban's files have arrived, so that they are accepted again. */
     public void forget(String owner, String key) throws IOException {
-        for (Path staging : FilePlacement.stagingFolders(folder(owner))) {
-            deleteIdle(folder(owner), staging.resolve(key));
+        for (Path staging : FilePlacement.stagingFolders(instanceFolder(owner))) {
+            deleteUnlessActive(instanceFolder(owner), staging.resolve(key));
         }
     }
 
     /**
      * Deletes the staging folders of old transfers.
      *
-     * @param clock the current wall-clock time
+     * @param now the current wall-clock time
      */
-    public void clean(Instant clock) {
-        try (DirectoryStream<Path> owners = Files.newDirectoryStream(data)) {
-            for (Path owner : owners) {
-                for (Path staging : FilePlacement.stagingFolders(owner)) {
+    public void deleteExpired(Instant now) {
+        try (DirectoryStream<Path> owners = Files.newDirectoryStream(dataFolder)) {
+            for (Path instanceFolder : owners) {
+                for (Path staging : FilePlacement.stagingFolders(instanceFolder)) {
                     if (Files.isDirectory(staging)) {
-                        clean(owner, staging, clock);
+                        deleteExpired(instanceFolder, staging, now);
                     }
                 }
             }
@@ -178,50 +178,50 @@ public final class IncomingFileStore implements AutoCloseable {
         }
     }
 
-    private void clean(Path owner, Path staging, Instant clock) throws IOException {
+    private void deleteExpired(Path instanceFolder, Path staging, Instant now) throws IOException {
         List<Path> transfers = new ArrayList<>();
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(staging, Files::isDirectory)) {
-            all.forEach(transfers::add);
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(staging, Files::isDirectory)) {
+            entries.forEach(transfers::add);
         }
-        List<Path> expired = expired(transfers, clock);
+        List<Path> expired = filterExpired(transfers, now);
         // The wall clock may have jumped ahead, so check again with the trusted date from DateFile, which ignores such
         // jumps. That date is read only if a transfer seems to be expired.
         if (!expired.isEmpty()) {
-            for (Path transfer : expired(expired, TrustedTimeFiles.trustedTime(data, staging, clock))) {
-                deleteIdle(owner, transfer);
+            for (Path transfer : filterExpired(expired, TrustedTimeFiles.trustedTime(dataFolder, staging, now))) {
+                deleteUnlessActive(instanceFolder, transfer);
             }
         }
     }
 
-    private static List<Path> expired(List<Path> transfers, Instant now) throws IOException {
+    private static List<Path> filterExpired(List<Path> transfers, Instant now) throws IOException {
         List<Path> expired = new ArrayList<>();
         for (Path transfer : transfers) {
-            Path progress = transfer.resolve(PROGRESS);
-            Path dated = Files.exists(progress) ? progress : transfer;
-            Duration age = Duration.between(Files.getLastModifiedTime(dated).toInstant(), now);
-            if (age.compareTo(ProgressFile.isStored(progress) ? COMPLETED_TTL : INCOMPLETE_TTL) > 0) {
+            Path progress = transfer.resolve(PROGRESS_FILE);
+            Path timestampSource = Files.exists(progress) ? progress : transfer;
+            Duration age = Duration.between(Files.getLastModifiedTime(timestampSource).toInstant(), now);
+            if (age.compareTo(ProgressFile.recordsCompletion(progress) ? COMPLETED_TTL : INCOMPLETE_TTL) > 0) {
                 expired.add(transfer);
             }
         }
         return expired;
     }
 
-    private synchronized void deleteIdle(Path owner, Path transfer) throws IOException {
-        if (!active.containsKey(owner.getFileName() + "/" + transfer.getFileName())) {
+    private synchronized void deleteUnlessActive(Path instanceFolder, Path transfer) throws IOException {
+        if (!activeTransfers.containsKey(instanceFolder.getFileName() + "/" + transfer.getFileName())) {
             FileSystemUtils.deleteRecursively(transfer);
         }
     }
 
     @Override
     public synchronized void close() {
-        active.values().forEach(incoming -> {
+        activeTransfers.values().forEach(incoming -> {
             try {
                 incoming.close();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
-        active.clear();
+        activeTransfers.clear();
         syncer.close();
     }
 }

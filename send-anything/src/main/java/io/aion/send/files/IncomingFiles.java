@@ -1,6 +1,6 @@
 package io.aion.send.files;
 
-import static io.aion.send.files.FileSegment.shortened;
+import static io.aion.send.files.FileSegment.abbreviate;
 
 import io.aion.send.plan.TransferPaths;
 import io.aion.send.protocol.ChunkFrame;
@@ -34,21 +34,21 @@ public final class IncomingFiles implements AutoCloseable {
     /** A file that is being written. */
     private record OpenFile(String name, long size, FileChannel channel) {}
 
-    private final Path owner;
-    private final String key;
-    private final Path folder;
+    private final Path instanceFolder;
+    private final String transferKey;
+    private final Path stagingFolder;
     private final ReceivingDisk disk;
     private final ProgressFile progress;
-    private volatile long announced;
+    private volatile long announcedBytes;
     /** Chunks below this number may have been partly written before a crash, so their files may already exist. */
-    private final long unverifiedBelow;
+    private final long partialChunksBelow;
 
     private DiskSyncer.SyncBatch batch;
     private @Nullable OpenFile openFile;
     /** The bytes received on this connection. */
-    private volatile long bytes;
+    private volatile long receivedBytes;
 
-    private long batchStart;
+    private long batchStartBytes;
     /** An estimate of the bytes received on earlier connections. */
     private final long earlierBytes;
 
@@ -57,30 +57,30 @@ public final class IncomingFiles implements AutoCloseable {
     /**
      * Starts a transfer, or resumes an interrupted one.
      *
-     * @param owner the folder of the receiving instance
-     * @param key identifies the transfer; must be a valid folder name
+     * @param instanceFolder the folder of the receiving instance
+     * @param transferKey identifies the transfer; must be a valid folder name
      * @param fingerprint a hash of the sender's file list; earlier progress counts only if the hash is unchanged
-     * @param announced the total size of the files
-     * @param fresh whether the sender starts with the first chunk regardless of earlier progress
+     * @param announcedBytes the total size of the files
+     * @param fromStart whether the sender starts with the first chunk regardless of earlier progress
      */
     IncomingFiles(
-            Path owner, String key, long fingerprint, long announced, boolean fresh, DiskSyncer syncer, long keepFree)
+            Path instanceFolder, String transferKey, long fingerprint, long announcedBytes, boolean fromStart, DiskSyncer syncer, long minFreeBytes)
             throws IOException {
-        this.owner = owner;
-        this.key = key;
-        this.announced = announced;
-        folder = FilePlacement.stage(owner, key);
-        disk = new ReceivingDisk(Files.getFileStore(folder), keepFree);
-        ProgressFile saved = ProgressFile.open(folder.resolve(IncomingFileStore.PROGRESS), fingerprint);
-        if (!saved.stored() && (fresh || saved.written() == 0)) {
+        this.instanceFolder = instanceFolder;
+        this.transferKey = transferKey;
+        this.announcedBytes = announcedBytes;
+        stagingFolder = FilePlacement.createStagingFolder(instanceFolder, transferKey);
+        disk = new ReceivingDisk(Files.getFileStore(stagingFolder), minFreeBytes);
+        ProgressFile saved = ProgressFile.open(stagingFolder.resolve(IncomingFileStore.PROGRESS_FILE), fingerprint);
+        if (!saved.isComplete() && (fromStart || saved.writtenChunks() == 0)) {
             saved.restart();
-            FileSystemUtils.deleteRecursively(folder.resolve(TransferPaths.FILES));
-            FileSystemUtils.deleteRecursively(folder.resolve(TransferPaths.PAYLOADS));
+            FileSystemUtils.deleteRecursively(stagingFolder.resolve(TransferPaths.FILES_FOLDER));
+            FileSystemUtils.deleteRecursively(stagingFolder.resolve(TransferPaths.PAYLOAD_FOLDER));
         }
         progress = saved;
-        unverifiedBelow = saved.unverifiedBelow();
-        earlierBytes = Math.min(announced, saved.written() * ChunkFrame.CAPACITY);
-        batch = syncer.begin();
+        partialChunksBelow = saved.partialChunksBelow();
+        earlierBytes = Math.min(announcedBytes, saved.writtenChunks() * ChunkFrame.CAPACITY_BYTES);
+        batch = syncer.firstBatch();
     }
 
     ReceivingDisk disk() {
@@ -88,31 +88,31 @@ public final class IncomingFiles implements AutoCloseable {
     }
 
     /** Returns whether the transfer is already complete. */
-    public boolean isStored() {
-        return progress.stored();
+    public boolean isComplete() {
+        return progress.isComplete();
     }
 
     /** Returns the number of the first missing chunk. */
     public synchronized long nextChunk() {
-        return progress.written();
+        return progress.writtenChunks();
     }
 
     /** Estimates the remaining bytes. */
     public long remainingBytes() {
-        return closed || progress.stored() ? 0 : Math.max(0, announced - earlierBytes - bytes);
+        return closed || progress.isComplete() ? 0 : Math.max(0, announcedBytes - earlierBytes - receivedBytes);
     }
 
     /** Increases the announced total size. */
-    void announce(long more) {
-        announced += more;
+    void addAnnouncedBytes(long byteCount) {
+        announcedBytes += byteCount;
     }
 
     /** Writes a single segment from aion-core, the original AION. Such a transfer cannot be resumed. */
     synchronized void write(FileSegment segment) throws IOException {
         if (!closed) {
-            write(segment, segment.folder());
+            write(segment, segment.isFolder());
             // Such a transfer has no numbered chunks, so it records 0 of them.
-            endFullBatch(0);
+            endBatchIfFull(0);
         }
     }
 
@@ -121,60 +121,60 @@ public final class IncomingFiles implements AutoCloseable {
         if (closed) {
             return;
         }
-        if (chunk.number() != progress.written()) {
+        if (chunk.chunkNumber() != progress.writtenChunks()) {
             throw new ProtocolViolationException(
-                    "chunk " + chunk.number() + " came, where " + progress.written() + " was expected");
+                    "chunk " + chunk.chunkNumber() + " came, where " + progress.writtenChunks() + " was expected");
         }
         ByteBuffer segments = chunk.segments();
         while (segments.hasRemaining()) {
-            write(FileSegment.next(segments), chunk.number() < unverifiedBelow);
+            write(FileSegment.read(segments), chunk.chunkNumber() < partialChunksBelow);
         }
-        progress.written(chunk.number() + 1);
-        endFullBatch(chunk.number() + 1);
+        progress.writtenChunks(chunk.chunkNumber() + 1);
+        endBatchIfFull(chunk.chunkNumber() + 1);
     }
 
     /**
      * Validates and writes a segment. Unless {@code mayExist}, an existing file or folder means that two names collide.
      */
     private void write(FileSegment segment, boolean mayExist) throws IOException {
-        String fault = TransferPaths.validate(segment.name());
-        if (!fault.isEmpty()) {
+        String nameError = TransferPaths.validationError(segment.name());
+        if (!nameError.isEmpty()) {
             throw new ProtocolViolationException(
-                    "a file can't be called '" + shortened(segment.name()) + "' here: " + fault);
+                    "a file can't be called '" + abbreviate(segment.name()) + "' here: " + nameError);
         }
-        Path target = folder.resolve(segment.name());
-        if (segment.folder()) {
-            makeFolder(target, mayExist);
+        Path target = stagingFolder.resolve(segment.name());
+        if (segment.isFolder()) {
+            createFolder(target, mayExist);
             return;
         }
         int length = segment.data().remaining();
-        bytes += length;
-        if (segment.offset() < 0 || segment.offset() + length > segment.size() || bytes > announced) {
+        receivedBytes += length;
+        if (segment.offset() < 0 || segment.offset() + length > segment.fileSize() || receivedBytes > announcedBytes) {
             throw new ProtocolViolationException(
-                    "more bytes came of file " + shortened(segment.name()) + " than were announced");
+                    "more bytes came of file " + abbreviate(segment.name()) + " than were announced");
         }
         OpenFile file = openFile;
         if (file == null || !file.name().equals(segment.name())) {
-            checkComplete();
-            file = new OpenFile(segment.name(), segment.size(), open(target, segment, mayExist));
+            checkNoFileOpen();
+            file = new OpenFile(segment.name(), segment.fileSize(), open(target, segment, mayExist));
             openFile = file;
         }
         // Skip a long segment of zeros, so that it becomes a hole. A disk without sparse files needs space for the gap.
-        FileSegment written = segment.withoutZeros();
-        long position = written.offset();
+        FileSegment trimmed = segment.withoutZeros();
+        long position = trimmed.offset();
         if (!disk.supportsHoles() && position > file.channel().size()) {
             disk.requireSpace(position - file.channel().size(), 0);
         }
-        while (written.data().hasRemaining()) {
-            position += file.channel().write(written.data(), position);
+        while (trimmed.data().hasRemaining()) {
+            position += file.channel().write(trimmed.data(), position);
         }
-        if (position == segment.size()) {
+        if (position == segment.fileSize()) {
             openFile = null;
-            batch.finish(file.channel(), folder);
+            batch.finishFile(file.channel(), stagingFolder);
         }
     }
 
-    private void makeFolder(Path target, boolean mayExist) throws IOException {
+    private void createFolder(Path target, boolean mayExist) throws IOException {
         Files.createDirectories(target.getParent());
         try {
             Files.createDirectory(target);
@@ -204,14 +204,14 @@ public final class IncomingFiles implements AutoCloseable {
         } catch (NoSuchFileException e) {
             if (segment.offset() > 0) {
                 throw new ProtocolViolationException(
-                        "file " + shortened(segment.name()) + " does not begin at its beginning");
+                        "file " + abbreviate(segment.name()) + " does not begin at its beginning");
             }
             Files.createDirectories(target.getParent());
             channel = FileChannel.open(target, options);
         }
         if (channel.size() < segment.offset()) {
             channel.close();
-            throw new ProtocolViolationException("a part of file " + shortened(segment.name()) + " is missing");
+            throw new ProtocolViolationException("a part of file " + abbreviate(segment.name()) + " is missing");
         }
         // Runs of zeros are not written, so cut off any old data that an attempt before a crash left beyond this
         // offset.
@@ -220,14 +220,14 @@ public final class IncomingFiles implements AutoCloseable {
 
     private ProtocolViolationException nameCollision(Path target) {
         return new ProtocolViolationException(
-                "two files are called " + shortened(folder.relativize(target).toString())
+                "two files are called " + abbreviate(stagingFolder.relativize(target).toString())
                         + " on the disk there, which does not tell capital letters or forms of Unicode apart; rename one");
     }
 
-    private void checkComplete() throws ProtocolViolationException {
+    private void checkNoFileOpen() throws ProtocolViolationException {
         if (openFile != null) {
             throw new ProtocolViolationException(
-                    "file " + shortened(openFile.name()) + " ended before its " + openFile.size() + " bytes had come");
+                    "file " + abbreviate(openFile.name()) + " ended before its " + openFile.size() + " bytes had come");
         }
     }
 
@@ -235,20 +235,20 @@ public final class IncomingFiles implements AutoCloseable {
      * Starts a sync if at least {@link #BATCH_BYTES} have been written since the last one. After the sync, records the
      * given number of chunks as durable.
      */
-    private void endFullBatch(long chunks) {
-        if (bytes - batchStart < BATCH_BYTES) {
+    private void endBatchIfFull(long chunkCount) {
+        if (receivedBytes - batchStartBytes < BATCH_BYTES) {
             return;
         }
-        batchStart = bytes;
+        batchStartBytes = receivedBytes;
         if (openFile != null) {
             // The file is not complete yet, so it stays open (false).
-            batch.force(openFile.channel(), false);
+            batch.syncInBackground(openFile.channel(), false);
         }
-        DiskSyncer.SyncBatch ended = batch;
-        batch = ended.end(() -> {
+        DiskSyncer.SyncBatch endedBatch = batch;
+        batch = endedBatch.end(() -> {
             try {
-                if (ended.failure() == null) {
-                    progress.synced(chunks);
+                if (endedBatch.failure() == null) {
+                    progress.recordSynced(chunkCount);
                 }
             } catch (IOException e) {
                 // The next batch records its progress. Until then, a power cut only causes more resending.
@@ -261,20 +261,20 @@ public final class IncomingFiles implements AutoCloseable {
      *
      * @param callback receives null on success, or the failure
      */
-    public void finish(long chunks, Consumer<@Nullable IOException> callback) throws IOException {
-        DiskSyncer.SyncBatch last = complete(chunks);
+    public void finish(long chunkCount, Consumer<@Nullable IOException> callback) throws IOException {
+        DiskSyncer.SyncBatch lastBatch = prepareFinalSync(chunkCount);
         // Run outside the lock, because the callback may need it.
-        last.end(() -> callback.accept(last.failure() == null ? moveIntoPlace() : last.failure()));
+        lastBatch.end(() -> callback.accept(lastBatch.failure() == null ? moveIntoPlace() : lastBatch.failure()));
     }
 
-    private synchronized DiskSyncer.SyncBatch complete(long chunks) throws IOException {
+    private synchronized DiskSyncer.SyncBatch prepareFinalSync(long chunkCount) throws IOException {
         checkActive();
-        checkComplete();
-        if (chunks != progress.written()) {
-            throw new ProtocolViolationException(progress.written() + " of " + chunks + " chunks have come");
+        checkNoFileOpen();
+        if (chunkCount != progress.writtenChunks()) {
+            throw new ProtocolViolationException(progress.writtenChunks() + " of " + chunkCount + " chunks have come");
         }
         // After a resume, the files of earlier attempts may not be synced yet, so they are included.
-        DiskSyncer.forceAll(folder, batch, unverifiedBelow > 0);
+        DiskSyncer.syncTree(stagingFolder, batch, partialChunksBelow > 0);
         return batch;
     }
 
@@ -288,8 +288,8 @@ public final class IncomingFiles implements AutoCloseable {
         try {
             checkActive();
             progress.resetSynced();
-            FilePlacement.move(folder, owner, key);
-            progress.markStored();
+            FilePlacement.moveIntoPlace(stagingFolder, instanceFolder, transferKey);
+            progress.markComplete();
             return null;
         } catch (IOException e) {
             return e;
@@ -310,6 +310,6 @@ public final class IncomingFiles implements AutoCloseable {
     /** Stops accepting data, and deletes the staged files. */
     void discard() throws IOException {
         close();
-        FileSystemUtils.deleteRecursively(folder);
+        FileSystemUtils.deleteRecursively(stagingFolder);
     }
 }

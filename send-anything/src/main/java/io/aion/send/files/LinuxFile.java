@@ -15,8 +15,8 @@ import java.util.Optional;
 /** A file descriptor for Linux system calls that Java lacks. Loading this class takes time and memory. */
 final class LinuxFile implements AutoCloseable {
 
-    private static final StructLayout ERROR = Linker.Option.captureStateLayout();
-    private static final long ERRNO = ERROR.byteOffset(PathElement.groupElement("errno"));
+    private static final StructLayout CALL_STATE_LAYOUT = Linker.Option.captureStateLayout();
+    private static final long ERRNO_OFFSET = CALL_STATE_LAYOUT.byteOffset(PathElement.groupElement("errno"));
     private static final ValueLayout INT = ValueLayout.JAVA_INT;
     private static final ValueLayout LONG = ValueLayout.JAVA_LONG;
     private static final int O_CLOEXEC = 0x80000;
@@ -35,7 +35,7 @@ final class LinuxFile implements AutoCloseable {
     }
 
     /** Holds the method handles, so that they are linked on first use, and only on systems that support the calls. */
-    private static final class Calls {
+    private static final class NativeHandles {
         static final MethodHandle OPEN = link("open", INT, ValueLayout.ADDRESS, INT);
         static final MethodHandle SYNCFS = link("syncfs", INT, INT);
         static final MethodHandle LSEEK = link("lseek", LONG, INT, LONG, INT);
@@ -51,15 +51,15 @@ final class LinuxFile implements AutoCloseable {
     }
 
     private interface NativeCall {
-        long invoke(Arena arena, MemorySegment error) throws Throwable;
+        long invoke(Arena arena, MemorySegment callState) throws Throwable;
     }
 
     /** Makes a native call, and returns its result or the negated {@code errno}. */
     private static long call(NativeCall call) {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment error = arena.allocate(ERROR);
-            long result = call.invoke(arena, error);
-            return result < 0 ? -error.get(ValueLayout.JAVA_INT, ERRNO) : result;
+            MemorySegment callState = arena.allocate(CALL_STATE_LAYOUT);
+            long result = call.invoke(arena, callState);
+            return result < 0 ? -callState.get(ValueLayout.JAVA_INT, ERRNO_OFFSET) : result;
         } catch (Throwable e) {
             throw new IllegalStateException("a call of Linux threw", e);
         }
@@ -70,14 +70,14 @@ final class LinuxFile implements AutoCloseable {
         if (!AVAILABLE) {
             return Optional.empty();
         }
-        long opened = call(
-                (arena, error) -> (int) Calls.OPEN.invokeExact(error, arena.allocateFrom(path.toString()), O_CLOEXEC));
-        return opened < 0 ? Optional.empty() : Optional.of(new LinuxFile((int) opened));
+        long result = call(
+                (arena, callState) -> (int) NativeHandles.OPEN.invokeExact(callState, arena.allocateFrom(path.toString()), O_CLOEXEC));
+        return result < 0 ? Optional.empty() : Optional.of(new LinuxFile((int) result));
     }
 
     /** Waits until all writes to this file's file system are on disk. */
     void syncFileSystem() throws IOException {
-        long result = call((_, error) -> (int) Calls.SYNCFS.invokeExact(error, descriptor));
+        long result = call((_, callState) -> (int) NativeHandles.SYNCFS.invokeExact(callState, descriptor));
         if (result < 0) {
             throw new IOException("the disk failed to write the files: error " + -result + " of Linux");
         }
@@ -96,16 +96,16 @@ final class LinuxFile implements AutoCloseable {
      * number on failure.
      */
     long nextData(long offset) {
-        long found = seek(offset, SEEK_DATA);
-        return found == -ENXIO ? Long.MAX_VALUE : found;
+        long position = seek(offset, SEEK_DATA);
+        return position == -ENXIO ? Long.MAX_VALUE : position;
     }
 
     private long seek(long offset, int whence) {
-        return call((_, error) -> (long) Calls.LSEEK.invokeExact(error, descriptor, offset, whence));
+        return call((_, callState) -> (long) NativeHandles.LSEEK.invokeExact(callState, descriptor, offset, whence));
     }
 
     @Override
     public void close() {
-        call((_, error) -> (int) Calls.CLOSE.invokeExact(error, descriptor));
+        call((_, callState) -> (int) NativeHandles.CLOSE.invokeExact(callState, descriptor));
     }
 }

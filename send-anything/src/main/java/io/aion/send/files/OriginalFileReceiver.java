@@ -31,22 +31,22 @@ public final class OriginalFileReceiver implements AutoCloseable {
 
     private final IncomingFileStore fileStore;
     private final String owner;
-    private final String key;
+    private final String transferKey;
     /** The entries of {@code fileList}, in order. */
-    private final List<String> entries = new ArrayList<>();
+    private final List<String> fileListEntries = new ArrayList<>();
     /** The same entries as a set, for detecting name conflicts. */
     private final Set<String> usedNames = new HashSet<>();
     /** The ancestor folders of the entries. */
-    private final Set<String> parents = new HashSet<>();
+    private final Set<String> parentFolders = new HashSet<>();
 
     private final MessageDigest digest = ContentHash.newDigest("MD5");
     private @Nullable IncomingFiles incoming;
-    private int files;
-    private long bytes;
+    private int fileCount;
+    private long announcedBytes;
     /** The folder that is being received; empty for single files. */
-    private String folder = "";
+    private String currentFolder = "";
 
-    private @Nullable CurrentFile current;
+    private @Nullable CurrentFile currentFile;
 
     /** The file that is being received. */
     private static final class CurrentFile {
@@ -54,7 +54,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
         private final FileInfo info;
 
         private long offset;
-        private int chunks;
+        private int chunkCount;
 
         private CurrentFile(String name, FileInfo info) {
             this.name = name;
@@ -66,75 +66,75 @@ public final class OriginalFileReceiver implements AutoCloseable {
      * Creates a receiver for one kanban.
      *
      * @param owner the receiving instance
-     * @param key identifies the transfer; must be a valid folder name
+     * @param transferKey identifies the transfer; must be a valid folder name
      */
-    public OriginalFileReceiver(IncomingFileStore fileStore, String owner, String key) {
+    public OriginalFileReceiver(IncomingFileStore fileStore, String owner, String transferKey) {
         this.fileStore = fileStore;
         this.owner = owner;
-        this.key = key;
+        this.transferKey = transferKey;
     }
 
     /** Returns the number of files started so far. */
-    public int files() {
-        return files;
+    public int fileCount() {
+        return fileCount;
     }
 
     /** Returns the announced size of the files started so far. */
-    public long bytes() {
-        return bytes;
+    public long announcedBytes() {
+        return announcedBytes;
     }
 
     /** Returns the number of bytes received. */
     public long receivedBytes() {
-        return incoming == null ? 0 : bytes - incoming.remainingBytes();
+        return incoming == null ? 0 : announcedBytes - incoming.remainingBytes();
     }
 
     /** Starts a file. */
     public void begin(FileInfo info) throws IOException {
-        checkNoneOpen();
-        String sent = targetPath(folder, info.getRelDir(), info.getName());
-        String name = folder.isEmpty() ? uniqueName(sent) : sent;
-        if (++files > OutgoingFiles.MAX_ITEMS) {
+        checkNoFileOpen();
+        String sentName = targetPath(currentFolder, info.getRelDir(), info.getName());
+        String name = currentFolder.isEmpty() ? uniqueName(sentName) : sentName;
+        if (++fileCount > OutgoingFiles.MAX_ENTRIES) {
             throw new ProtocolViolationException(
-                    "more than " + OutgoingFiles.MAX_ITEMS + " files came; pack them into one file");
+                    "more than " + OutgoingFiles.MAX_ENTRIES + " files came; pack them into one file");
         }
         if (info.getSize() < 0) {
             throw new ProtocolViolationException("file " + name + " has a negative size");
         }
         CurrentFile file = new CurrentFile(name, info);
-        if (folder.isEmpty()) {
-            add(name);
+        if (currentFolder.isEmpty()) {
+            addEntry(name);
         }
         digest.reset();
-        fileStore.reserve(incoming(), info.getSize());
-        bytes += info.getSize();
+        fileStore.reserve(getOrBeginTransfer(), info.getSize());
+        announcedBytes += info.getSize();
         if (info.getSize() == 0) {
             write(file, ByteBuffer.allocate(0));
         }
-        current = file;
+        currentFile = file;
     }
 
     /** Appends a chunk to the current file. */
     public void append(Chunk chunk) throws IOException {
-        CurrentFile file = requireCurrent();
-        if (chunk.getRefNum() != file.chunks) {
+        CurrentFile file = requireCurrentFile();
+        if (chunk.getRefNum() != file.chunkCount) {
             throw new ProtocolViolationException("part " + chunk.getRefNum() + " of file " + file.name + " came, where "
-                    + file.chunks + " was expected");
+                    + file.chunkCount + " was expected");
         }
-        file.chunks++;
+        file.chunkCount++;
         // aion-core's protocol calls the content "context".
         ByteString content = chunk.getContext();
         if (content.isEmpty()) {
             return;
         }
-        ByteBuffer bytes = content.asReadOnlyByteBuffer();
-        digest.update(bytes.duplicate());
-        write(file, bytes);
+        ByteBuffer data = content.asReadOnlyByteBuffer();
+        digest.update(data.duplicate());
+        write(file, data);
     }
 
     /** Ends the current file, and verifies its size and hash. */
     public void end(FileInfo info) throws IOException {
-        CurrentFile file = requireCurrent();
+        CurrentFile file = requireCurrentFile();
         if (file.offset != file.info.getSize()) {
             throw new ProtocolViolationException(
                     "file " + file.name + " ended after " + file.offset + " of its " + file.info.getSize() + " bytes");
@@ -146,7 +146,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
         }
         checkHash(file, info.getHash(), hash);
         checkHash(file, file.info.getHash(), hash);
-        current = null;
+        currentFile = null;
     }
 
     private static void checkHash(CurrentFile file, ByteString expected, byte[] hash)
@@ -160,33 +160,33 @@ public final class OriginalFileReceiver implements AutoCloseable {
 
     /** Starts a folder, which contains the following files. */
     public void begin(DirInfo info) throws IOException {
-        checkNoneOpen();
-        if (!folder.isEmpty()) {
-            throw new ProtocolViolationException("a folder came within folder " + folder);
+        checkNoFileOpen();
+        if (!currentFolder.isEmpty()) {
+            throw new ProtocolViolationException("a folder came within folder " + currentFolder);
         }
-        folder = uniqueName(targetPath(info.getRelParentPath(), info.getDirName()));
-        incoming().write(new FileSegment(inTransfer(folder), true, 0, 0, ByteBuffer.allocate(0)));
+        currentFolder = uniqueName(targetPath(info.getRelParentPath(), info.getDirName()));
+        getOrBeginTransfer().write(new FileSegment(toTransferPath(currentFolder), true, 0, 0, ByteBuffer.allocate(0)));
     }
 
     /** Ends the current folder. */
     public void endFolder() throws IOException {
-        checkNoneOpen();
-        if (folder.isEmpty()) {
+        checkNoFileOpen();
+        if (currentFolder.isEmpty()) {
             throw new ProtocolViolationException("a folder ended that had not begun");
         }
-        add(folder);
-        folder = "";
+        addEntry(currentFolder);
+        currentFolder = "";
     }
 
-    private void add(String entry) throws ProtocolViolationException {
-        if (entries.size() == KanbanLimits.GRPC.maxFiles()) {
+    private void addEntry(String entry) throws ProtocolViolationException {
+        if (fileListEntries.size() == KanbanLimits.GRPC.maxFiles()) {
             throw new ProtocolViolationException(
                     "more than " + KanbanLimits.GRPC.maxFiles() + " files came; send their folder instead");
         }
-        entries.add(entry);
+        fileListEntries.add(entry);
         usedNames.add(entry);
-        for (int end = entry.lastIndexOf('/'); end > 0; end = entry.lastIndexOf('/', end - 1)) {
-            parents.add(entry.substring(0, end));
+        for (int slashIndex = entry.lastIndexOf('/'); slashIndex > 0; slashIndex = entry.lastIndexOf('/', slashIndex - 1)) {
+            parentFolders.add(entry.substring(0, slashIndex));
         }
     }
 
@@ -196,14 +196,14 @@ public final class OriginalFileReceiver implements AutoCloseable {
      */
     private String uniqueName(String name) {
         String candidate = name;
-        for (int number = entries.size() + 1; isTaken(candidate); number++) {
+        for (int number = fileListEntries.size() + 1; isTaken(candidate); number++) {
             candidate = "~" + number + "/" + name;
         }
         return candidate;
     }
 
     private boolean isTaken(String name) {
-        return parents.contains(name) || TransferPaths.isInside(name + "/", usedNames);
+        return parentFolders.contains(name) || TransferPaths.isInside(name + "/", usedNames);
     }
 
     /** Joins the parts to a path within the transfer's folder. Rejects a path that escapes the folder. */
@@ -212,43 +212,43 @@ public final class OriginalFileReceiver implements AutoCloseable {
                 .flatMap(part -> Arrays.stream(part.split("/")))
                 .filter(part -> !part.isEmpty() && !part.equals("."))
                 .collect(Collectors.joining("/"));
-        String fault = TransferPaths.validate(inTransfer(name));
-        if (!fault.isEmpty()) {
+        String nameError = TransferPaths.validationError(toTransferPath(name));
+        if (!nameError.isEmpty()) {
             throw new ProtocolViolationException(
-                    "a file can't be called '" + FileSegment.shortened(name) + "' here: " + fault);
+                    "a file can't be called '" + FileSegment.abbreviate(name) + "' here: " + nameError);
         }
         return name;
     }
 
-    private static String inTransfer(String name) {
-        return TransferPaths.FILES + "/" + name;
+    private static String toTransferPath(String name) {
+        return TransferPaths.FILES_FOLDER + "/" + name;
     }
 
-    private void write(CurrentFile file, ByteBuffer bytes) throws IOException {
-        int length = bytes.remaining();
-        incoming().write(new FileSegment(inTransfer(file.name), false, file.info.getSize(), file.offset, bytes));
+    private void write(CurrentFile file, ByteBuffer data) throws IOException {
+        int length = data.remaining();
+        getOrBeginTransfer().write(new FileSegment(toTransferPath(file.name), false, file.info.getSize(), file.offset, data));
         file.offset += length;
     }
 
-    private IncomingFiles incoming() throws IOException {
+    private IncomingFiles getOrBeginTransfer() throws IOException {
         IncomingFiles existing = incoming;
         if (existing == null) {
-            existing = fileStore.begin(owner, key);
+            existing = fileStore.begin(owner, transferKey);
             incoming = existing;
         }
         return existing;
     }
 
-    private CurrentFile requireCurrent() throws ProtocolViolationException {
-        if (current == null) {
+    private CurrentFile requireCurrentFile() throws ProtocolViolationException {
+        if (currentFile == null) {
             throw new ProtocolViolationException("a part of a file came, and no file had begun");
         }
-        return current;
+        return currentFile;
     }
 
-    private void checkNoneOpen() throws ProtocolViolationException {
-        if (current != null) {
-            throw new ProtocolViolationException("file " + current.name + " has no end");
+    private void checkNoFileOpen() throws ProtocolViolationException {
+        if (currentFile != null) {
+            throw new ProtocolViolationException("file " + currentFile.name + " has no end");
         }
     }
 
@@ -258,9 +258,9 @@ public final class OriginalFileReceiver implements AutoCloseable {
      * @param callback receives null on success, or the failure
      */
     public void finish(Consumer<@Nullable IOException> callback) throws IOException {
-        checkNoneOpen();
-        if (!folder.isEmpty()) {
-            throw new ProtocolViolationException("folder " + folder + " has no end");
+        checkNoFileOpen();
+        if (!currentFolder.isEmpty()) {
+            throw new ProtocolViolationException("folder " + currentFolder + " has no end");
         }
         if (incoming == null) {
             callback.accept(null);
@@ -272,19 +272,19 @@ public final class OriginalFileReceiver implements AutoCloseable {
 
     /** Returns the final folder of the files, or the instance's folder if there are none. */
     public Path targetPath() {
-        return entries.isEmpty() ? fileStore.folder(owner) : fileStore.destination(owner, key);
+        return fileListEntries.isEmpty() ? fileStore.instanceFolder(owner) : fileStore.destination(owner, transferKey);
     }
 
     /** Returns the kanban's {@code fileList} with local paths. */
     public List<String> fileList() {
-        return entries.stream()
+        return fileListEntries.stream()
                 .map(entry -> targetPath().resolve(entry).toString())
                 .toList();
     }
 
     /** Deletes the files from their final location, because their kanban was refused. */
     public void discard() throws IOException {
-        if (!entries.isEmpty()) {
+        if (!fileListEntries.isEmpty()) {
             FileSystemUtils.deleteRecursively(targetPath());
         }
     }

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 public final class OriginalFileSender implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 128 * 1024;
-    private static final String SAME_FOLDER = ".";
+    private static final String CURRENT_FOLDER = ".";
 
     /** Receives the messages in order. */
     public interface MessageSink {
@@ -41,7 +41,7 @@ public final class OriginalFileSender implements AutoCloseable {
          *
          * @throws IOException if the connection is closed
          */
-        void send(UploadRequestCode code, Message context) throws IOException, InterruptedException;
+        void send(UploadRequestCode code, Message content) throws IOException, InterruptedException;
     }
 
     private record HashedFile(OutgoingEntry entry, ByteString md5) {}
@@ -54,23 +54,23 @@ public final class OriginalFileSender implements AutoCloseable {
      */
     private record ListEntry(String name, OutgoingEntry root, Collection<HashedFile> files) {}
 
-    private final OutgoingFiles outgoing;
+    private final OutgoingFiles outgoingFiles;
     private final List<ListEntry> entries = new ArrayList<>();
     private final ByteBuffer buffer = ByteBuffer.allocate(CHUNK_BYTES);
 
-    private OriginalFileSender(OutgoingFiles outgoing) {
-        this.outgoing = outgoing;
+    private OriginalFileSender(OutgoingFiles outgoingFiles) {
+        this.outgoingFiles = outgoingFiles;
     }
 
     /**
      * Finds and hashes all files. This must happen before the first message, because after that message aion-core
      * delivers the kanban even if the transfer fails.
      *
-     * @param data the folder {@code AION_HOME/Data}
+     * @param dataFolder the folder {@code AION_HOME/Data}
      */
-    public static OriginalFileSender prepare(Path data, Kanban kanban, Trail trail) throws UnsendableException {
+    public static OriginalFileSender prepare(Path dataFolder, Kanban kanban, Trail trail) throws UnsendableException {
         try {
-            OriginalFileSender sender = new OriginalFileSender(OutgoingFiles.listBlocking(data, kanban, trail));
+            OriginalFileSender sender = new OriginalFileSender(OutgoingFiles.listBlocking(dataFolder, kanban, trail));
             try {
                 sender.collectEntries(TransferPaths.relativePaths(kanban.dataPath(), kanban.fileList()));
                 return sender;
@@ -89,20 +89,20 @@ public final class OriginalFileSender implements AutoCloseable {
 
     private void collectEntries(List<String> paths) throws IOException, UnsendableException {
         List<String> names = TransferPaths.flatNames(paths);
-        Map<String, OutgoingEntry> all = new HashMap<>();
-        NavigableMap<String, HashedFile> files = new TreeMap<>();
-        for (OutgoingEntry entry : outgoing.items()) {
-            all.put(entry.name(), entry);
-            if (!entry.folder()) {
-                files.put(entry.name(), hash(entry));
+        Map<String, OutgoingEntry> entriesByName = new HashMap<>();
+        NavigableMap<String, HashedFile> filesByName = new TreeMap<>();
+        for (OutgoingEntry entry : outgoingFiles.entries()) {
+            entriesByName.put(entry.name(), entry);
+            if (!entry.isFolder()) {
+                filesByName.put(entry.name(), hash(entry));
             }
         }
         for (int i = 0; i < paths.size(); i++) {
-            String name = TransferPaths.FILES + "/" + paths.get(i);
-            OutgoingEntry root = Objects.requireNonNull(all.get(name));
+            String name = TransferPaths.FILES_FOLDER + "/" + paths.get(i);
+            OutgoingEntry root = Objects.requireNonNull(entriesByName.get(name));
             // For a folder, the range holds all names that start with "name/", because '0' is the character after '/'.
             // For a file, it holds only that file.
-            var contents = root.folder() ? files.subMap(name + '/', name + '0') : files.subMap(name, true, name, true);
+            var contents = root.isFolder() ? filesByName.subMap(name + '/', name + '0') : filesByName.subMap(name, true, name, true);
             entries.add(new ListEntry(names.get(i), root, contents.values()));
         }
     }
@@ -119,12 +119,12 @@ public final class OriginalFileSender implements AutoCloseable {
     }
 
     /** Returns the number of files. */
-    public int files() {
+    public int fileCount() {
         return entries.stream().mapToInt(entry -> entry.files().size()).sum();
     }
 
     /** Returns the total size, including holes, because aion-core's protocol has no sparse files. */
-    public long bytes() {
+    public long totalBytes() {
         return entries.stream()
                 .flatMap(entry -> entry.files().stream())
                 .mapToLong(file -> file.entry().size())
@@ -134,15 +134,15 @@ public final class OriginalFileSender implements AutoCloseable {
     /** Sends all files, followed by the end-of-stream message. */
     public void send(MessageSink sink) throws IOException, UnsendableException, InterruptedException {
         for (ListEntry entry : entries) {
-            if (entry.root().folder()) {
+            if (entry.root().isFolder()) {
                 sendFolder(sink, entry);
             } else {
-                sendFile(sink, entry.files().iterator().next(), SAME_FOLDER, entry.name());
+                sendFile(sink, entry.files().iterator().next(), CURRENT_FOLDER, entry.name());
             }
         }
         sink.send(
                 UploadRequestCode.EOS,
-                StreamInfo.newBuilder().setFileCount(files()).build());
+                StreamInfo.newBuilder().setFileCount(fileCount()).build());
     }
 
     private void sendFolder(MessageSink sink, ListEntry entry)
@@ -150,13 +150,13 @@ public final class OriginalFileSender implements AutoCloseable {
         DirInfo folder = DirInfo.newBuilder()
                 .setFileCnt(entry.files().size())
                 .setDirName(entry.name())
-                .setRelParentPath(SAME_FOLDER)
+                .setRelParentPath(CURRENT_FOLDER)
                 .build();
         sink.send(UploadRequestCode.SendingDirInfo, folder);
         for (HashedFile file : entry.files()) {
-            String relative = file.entry().name().substring(entry.root().name().length() + 1);
-            int slash = relative.lastIndexOf('/');
-            sendFile(sink, file, slash < 0 ? SAME_FOLDER : relative.substring(0, slash), relative.substring(slash + 1));
+            String relativePath = file.entry().name().substring(entry.root().name().length() + 1);
+            int slash = relativePath.lastIndexOf('/');
+            sendFile(sink, file, slash < 0 ? CURRENT_FOLDER : relativePath.substring(0, slash), relativePath.substring(slash + 1));
         }
         sink.send(UploadRequestCode.EndOfSendingDir, folder);
     }
@@ -170,14 +170,14 @@ public final class OriginalFileSender implements AutoCloseable {
         long size = file.entry().size();
         FileInfo info = FileInfo.newBuilder()
                 .setName(name)
-                .setRelDir(SAME_FOLDER)
+                .setRelDir(CURRENT_FOLDER)
                 .setSize(size)
                 .setChunkCnt(Math.toIntExact(Math.ceilDiv(size, CHUNK_BYTES)))
                 .setHash(file.md5())
                 .build();
         sink.send(UploadRequestCode.SendingFile_Info, info);
         try (FileChannel in = file.entry().open()) {
-            for (int number = 0; number < info.getChunkCnt(); number++) {
+            for (int chunkNumber = 0; chunkNumber < info.getChunkCnt(); chunkNumber++) {
                 buffer.clear();
                 while (buffer.hasRemaining() && in.read(buffer) >= 0) {
                     // Read until the chunk is full or the file ends.
@@ -187,7 +187,7 @@ public final class OriginalFileSender implements AutoCloseable {
                         Chunk.newBuilder()
                                 .setContext(ByteString.copyFrom(buffer.flip()))
                                 .setName(name)
-                                .setRefNum(number)
+                                .setRefNum(chunkNumber)
                                 .build());
             }
         }
@@ -199,6 +199,6 @@ public final class OriginalFileSender implements AutoCloseable {
 
     @Override
     public void close() {
-        outgoing.close();
+        outgoingFiles.close();
     }
 }

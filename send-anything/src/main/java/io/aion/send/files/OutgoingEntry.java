@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the path on the receiver, relative to the transfer's folder
  * @param root the element of the kanban's {@code fileList} that contains this entry; null for a payload in the cache
- * @param folder whether this is a folder
- * @param changed the modification time in epoch milliseconds
+ * @param isFolder whether this is a folder
+ * @param modifiedMillis the modification time in epoch milliseconds
  * @param holes the holes of a sparse file, which are not sent
  */
-record OutgoingEntry(String name, @Nullable Root root, boolean folder, long size, long changed, List<FileHole> holes) {
+record OutgoingEntry(String name, @Nullable Root root, boolean isFolder, long size, long modifiedMillis, List<FileHole> holes) {
 
     /** Creates an entry without holes. */
-    OutgoingEntry(String name, @Nullable Root root, boolean folder, long size, long changed) {
-        this(name, root, folder, size, changed, List.of());
+    OutgoingEntry(String name, @Nullable Root root, boolean isFolder, long size, long modifiedMillis) {
+        this(name, root, isFolder, size, modifiedMillis, List.of());
     }
 
     /** Returns the size without holes. */
@@ -46,7 +46,7 @@ record OutgoingEntry(String name, @Nullable Root root, boolean folder, long size
      * that a kanban may have would need too much memory for their paths.
      */
     @Nullable
-    Path source() {
+    Path localPath() {
         if (root == null) {
             return null;
         }
@@ -57,13 +57,13 @@ record OutgoingEntry(String name, @Nullable Root root, boolean folder, long size
 
     /** Opens the file for reading. */
     FileChannel open() throws IOException, UnsendableException {
-        Path source = Objects.requireNonNull(source());
+        Path source = Objects.requireNonNull(localPath());
         try {
             return FileChannel.open(source, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
         } catch (NoSuchFileException e) {
-            throw missing(source.toString());
+            throw missingError(source.toString());
         } catch (AccessDeniedException e) {
-            throw unreadable(source.toString());
+            throw unreadableError(source.toString());
         }
     }
 
@@ -72,31 +72,31 @@ record OutgoingEntry(String name, @Nullable Root root, boolean folder, long size
      * payloads never change.
      */
     void checkUnchanged() throws IOException, UnsendableException {
-        Path source = source();
+        Path source = localPath();
         if (source == null) {
             return;
         }
         try {
-            BasicFileAttributes now =
+            BasicFileAttributes attributes =
                     Files.readAttributes(source, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-            if (now.size() != size || now.lastModifiedTime().toMillis() != changed) {
-                throw changed(source);
+            if (attributes.size() != size || attributes.lastModifiedTime().toMillis() != modifiedMillis) {
+                throw modifiedError(source);
             }
         } catch (NoSuchFileException e) {
-            throw missing(source.toString());
+            throw missingError(source.toString());
         }
     }
 
-    static UnsendableException changed(Path source) {
+    static UnsendableException modifiedError(Path source) {
         return new UnsendableException(
                 "its file " + source + " was written to while it was sent; finish a file before you send its kanban");
     }
 
-    static UnsendableException missing(String source) {
+    static UnsendableException missingError(String source) {
         return new UnsendableException("its file " + source + " is gone; write it again, or take it out of fileList");
     }
 
-    static UnsendableException unreadable(String source) {
+    static UnsendableException unreadableError(String source) {
         return new UnsendableException("its file " + source + " can't be read by AION's user");
     }
 }

@@ -33,52 +33,52 @@ import java.util.stream.IntStream;
 public final class OutgoingFiles implements AutoCloseable {
 
     /** The maximum number of files and folders per kanban. Their names take about 20 MB. */
-    public static final int MAX_ITEMS = 100_000;
+    public static final int MAX_ENTRIES = 100_000;
 
     /** Only one kanban with more entries than this is sent at a time, to limit memory. */
-    private static final int LARGE_LIST = 10_000;
+    private static final int LARGE_LIST_ENTRIES = 10_000;
 
     private static final Semaphore LARGE_LIST_PERMIT = new Semaphore(1);
 
     /** Matches errors that a retry cannot fix: a link loop, an overlong name, or a file in place of a folder. */
     private static final Pattern PERMANENT_ERROR = Pattern.compile("links|too long|Not a directory");
 
-    private final Path data;
+    private final Path dataFolder;
     private final Kanban kanban;
-    private final boolean blocking;
-    private final List<OutgoingEntry> items = new ArrayList<>();
-    private long bytes;
-    private int files;
+    private final boolean waitsForPermit;
+    private final List<OutgoingEntry> entries = new ArrayList<>();
+    private long totalBytes;
+    private int fileCount;
     /** The number of holes: ranges of sparse files that read as zeros and take no disk space. */
-    private int holes;
+    private int holeCount;
 
-    private OutgoingFiles(Path data, Kanban kanban, boolean blocking) {
-        this.data = data;
+    private OutgoingFiles(Path dataFolder, Kanban kanban, boolean waitsForPermit) {
+        this.dataFolder = dataFolder;
         this.kanban = kanban;
-        this.blocking = blocking;
+        this.waitsForPermit = waitsForPermit;
     }
 
     /**
      * Lists the files of a kanban without reading their content.
      *
-     * @param data the folder {@code AION_HOME/Data}; only files inside it may be sent
+     * @param dataFolder the folder {@code AION_HOME/Data}; only files inside it may be sent
      * @param trail identifies the sender, for resolving relative paths
      * @throws IOException on a temporary failure, including while another kanban with very many files is being sent
      */
-    public static OutgoingFiles list(Path data, Kanban kanban, Trail trail) throws IOException, UnsendableException {
-        return list(data, kanban, trail, false);
+    public static OutgoingFiles list(Path dataFolder, Kanban kanban, Trail trail) throws IOException, UnsendableException {
+        return list(dataFolder, kanban, trail, false);
     }
 
     /**
      * Lists the files for a caller that cannot retry. Blocks while another kanban with very many files is being sent.
      */
-    static OutgoingFiles listBlocking(Path data, Kanban kanban, Trail trail) throws IOException, UnsendableException {
-        return list(data, kanban, trail, true);
+    static OutgoingFiles listBlocking(Path dataFolder, Kanban kanban, Trail trail) throws IOException, UnsendableException {
+        return list(dataFolder, kanban, trail, true);
     }
 
-    private static OutgoingFiles list(Path data, Kanban kanban, Trail trail, boolean blocking)
+    private static OutgoingFiles list(Path dataFolder, Kanban kanban, Trail trail, boolean waitsForPermit)
             throws IOException, UnsendableException {
-        OutgoingFiles outgoing = new OutgoingFiles(data, kanban, blocking);
+        OutgoingFiles outgoing = new OutgoingFiles(dataFolder, kanban, waitsForPermit);
         try {
             if (!kanban.fileList().isEmpty()) {
                 outgoing.addFiles(trail);
@@ -99,37 +99,37 @@ public final class OutgoingFiles implements AutoCloseable {
             throw new UnsendableException("fileList can't be read: " + e.getMessage());
         }
         // These are the indexes of the paths that neither repeat another path nor lie inside one.
-        List<Integer> distinct = TransferPaths.distinct(paths);
-        for (int i : distinct) {
-            addEntry(trail, kanban.fileList().get(i), TransferPaths.FILES + "/" + paths.get(i));
+        List<Integer> topLevelIndexes = TransferPaths.indexesToSend(paths);
+        for (int i : topLevelIndexes) {
+            addListedPath(trail, kanban.fileList().get(i), TransferPaths.FILES_FOLDER + "/" + paths.get(i));
         }
-        if (distinct.size() == paths.size()) {
+        if (topLevelIndexes.size() == paths.size()) {
             return;
         }
         // A path inside a listed folder was already added with that folder, unless it is missing or spelled differently
         // on disk. Try to add such paths separately.
-        Set<String> names = items.stream().map(OutgoingEntry::name).collect(Collectors.toCollection(HashSet::new));
+        Set<String> addedNames = entries.stream().map(OutgoingEntry::name).collect(Collectors.toCollection(HashSet::new));
         for (int i : IntStream.range(0, paths.size())
                 .boxed()
                 .sorted(Comparator.comparing(paths::get))
                 .toList()) {
-            String name = TransferPaths.FILES + "/" + paths.get(i);
-            if (!names.contains(name)) {
-                int before = items.size();
-                addEntry(trail, kanban.fileList().get(i), name);
-                items.subList(before, items.size()).forEach(item -> names.add(item.name()));
+            String name = TransferPaths.FILES_FOLDER + "/" + paths.get(i);
+            if (!addedNames.contains(name)) {
+                int sizeBefore = entries.size();
+                addListedPath(trail, kanban.fileList().get(i), name);
+                entries.subList(sizeBefore, entries.size()).forEach(item -> addedNames.add(item.name()));
             }
         }
     }
 
-    private void addEntry(Trail trail, String entry, String name) throws IOException, UnsendableException {
+    private void addListedPath(Trail trail, String listedPath, String name) throws IOException, UnsendableException {
         try {
-            OutgoingEntry.Root root = new OutgoingEntry.Root(name, SourcePaths.find(data, kanban, trail, entry));
+            OutgoingEntry.Root root = new OutgoingEntry.Root(name, SourcePaths.resolve(dataFolder, kanban, trail, listedPath));
             add(root, name, root.path(), 0);
         } catch (NoSuchFileException e) {
-            throw OutgoingEntry.missing(e.getFile());
+            throw OutgoingEntry.missingError(e.getFile());
         } catch (AccessDeniedException e) {
-            throw OutgoingEntry.unreadable(e.getFile());
+            throw OutgoingEntry.unreadableError(e.getFile());
         } catch (FileSystemException e) {
             if (PERMANENT_ERROR.matcher(String.valueOf(e.getReason())).find()) {
                 throw new UnsendableException("its file " + e.getFile() + " can't be read: " + e.getReason());
@@ -151,11 +151,11 @@ public final class OutgoingFiles implements AutoCloseable {
         }
         if (attributes.isDirectory()) {
             if (depth >= TransferPaths.MAX_DEPTH) {
-                throw new UnsendableException("its folder " + shortened(source) + " is more than "
+                throw new UnsendableException("its folder " + abbreviate(source) + " is more than "
                         + TransferPaths.MAX_DEPTH + " folders deep; pack it into one file");
             }
             add(new OutgoingEntry(name, root, true, 0, 0));
-            for (Path child : children(source)) {
+            for (Path child : sortedChildren(source)) {
                 add(root, name + "/" + child, source.resolve(child), depth + 1);
             }
         } else if (attributes.isRegularFile()) {
@@ -165,7 +165,7 @@ public final class OutgoingFiles implements AutoCloseable {
                     false,
                     attributes.size(),
                     attributes.lastModifiedTime().toMillis(),
-                    FileHole.find(source, attributes.size(), FileHole.MAX_HOLES - holes)));
+                    FileHole.find(source, attributes.size(), FileHole.MAX_HOLES - holeCount)));
         } else {
             throw new UnsendableException(
                     "its file " + source + " is " + (attributes.isSymbolicLink() ? "a link" : "not a plain file")
@@ -173,17 +173,17 @@ public final class OutgoingFiles implements AutoCloseable {
         }
     }
 
-    private static String shortened(Path path) {
+    private static String abbreviate(Path path) {
         return path.subpath(0, Math.min(path.getNameCount(), 10)) + "/...";
     }
 
     /** Lists a folder in a stable order, because a resumed transfer skips chunks by number. */
-    private static List<Path> children(Path folder) throws IOException {
+    private static List<Path> sortedChildren(Path folder) throws IOException {
         List<Path> children = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
-            for (Path entry : entries) {
+        try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
+            for (Path entry : stream) {
                 children.add(entry.getFileName());
-                if (children.size() > MAX_ITEMS) {
+                if (children.size() > MAX_ENTRIES) {
                     break;
                 }
             }
@@ -195,22 +195,22 @@ public final class OutgoingFiles implements AutoCloseable {
     }
 
     private void add(OutgoingEntry item) throws IOException, UnsendableException {
-        if (items.size() == MAX_ITEMS) {
+        if (entries.size() == MAX_ENTRIES) {
             throw new UnsendableException(
-                    "it has more than " + MAX_ITEMS + " files and folders; pack them into one file");
+                    "it has more than " + MAX_ENTRIES + " files and folders; pack them into one file");
         }
-        if (items.size() == LARGE_LIST) {
-            if (blocking) {
+        if (entries.size() == LARGE_LIST_ENTRIES) {
+            if (waitsForPermit) {
                 LARGE_LIST_PERMIT.acquireUninterruptibly();
             } else if (!LARGE_LIST_PERMIT.tryAcquire()) {
                 throw new IOException(
-                        "another kanban with more than " + LARGE_LIST + " files is being sent; this one follows");
+                        "another kanban with more than " + LARGE_LIST_ENTRIES + " files is being sent; this one follows");
             }
         }
-        items.add(item);
-        bytes += item.dataBytes();
-        holes += item.holes().size();
-        files += item.folder() ? 0 : 1;
+        entries.add(item);
+        totalBytes += item.dataBytes();
+        holeCount += item.holes().size();
+        fileCount += item.isFolder() ? 0 : 1;
     }
 
     /**
@@ -221,9 +221,9 @@ public final class OutgoingFiles implements AutoCloseable {
     private void addPayloads() throws IOException, UnsendableException {
         for (var entry : Payloads.usable(kanban).entrySet()) {
             var reference = entry.getValue();
-            String name = TransferPaths.PAYLOADS + "/" + reference.key();
-            if (items.stream()
-                    .skip(Math.max(0, items.size() - 100))
+            String name = TransferPaths.PAYLOAD_FOLDER + "/" + reference.key();
+            if (entries.stream()
+                    .skip(Math.max(0, entries.size() - 100))
                     .anyMatch(item -> item.name().equals(name))) {
                 continue;
             }
@@ -232,7 +232,7 @@ public final class OutgoingFiles implements AutoCloseable {
                 continue;
             }
             Path file =
-                    data.resolve(reference.of()).resolve(TransferPaths.PAYLOADS).resolve(reference.key());
+                    dataFolder.resolve(reference.of()).resolve(TransferPaths.PAYLOAD_FOLDER).resolve(reference.key());
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) != reference.bytes()) {
                 throw new UnsendableException(
                         "its payload '" + entry.getKey() + "' is gone: not in the file " + file + "; send it again");
@@ -248,42 +248,42 @@ public final class OutgoingFiles implements AutoCloseable {
 
     /** Returns whether the kanban has no files or payloads. */
     public boolean isEmpty() {
-        return items.isEmpty();
+        return entries.isEmpty();
     }
 
     /** Returns the total size, without holes. */
-    public long bytes() {
-        return bytes;
+    public long totalBytes() {
+        return totalBytes;
     }
 
     /** Returns the number of files and payloads, not counting folders. */
-    public int files() {
-        return files;
+    public int fileCount() {
+        return fileCount;
     }
 
-    List<OutgoingEntry> items() {
-        return items;
+    List<OutgoingEntry> entries() {
+        return entries;
     }
 
     /** Reads a payload from the cache. */
     byte[] readCached(OutgoingEntry item, Payloads payloads) {
-        String name = Payloads.usable(kanban).entrySet().stream()
+        String payloadName = Payloads.usable(kanban).entrySet().stream()
                 .filter(entry -> item.name().endsWith(entry.getValue().key()))
                 .findFirst()
                 .orElseThrow()
                 .getKey();
-        return payloads.read(kanban, name);
+        return payloads.read(kanban, payloadName);
     }
 
     /** Returns a hash of all names, sizes, timestamps and holes, which determine the content of each chunk. */
     public long fingerprint() {
         MessageDigest digest = ContentHash.newDigest("SHA-256");
-        for (OutgoingEntry item : items) {
+        for (OutgoingEntry item : entries) {
             digest.update(item.name().getBytes(StandardCharsets.UTF_8));
             digest.update(ByteBuffer.allocate(1 + 2 * Long.BYTES)
                     .put((byte) 0)
                     .putLong(item.size())
-                    .putLong(item.changed())
+                    .putLong(item.modifiedMillis())
                     .flip());
             for (FileHole hole : item.holes()) {
                 digest.update(ByteBuffer.allocate(2 * Long.BYTES)
@@ -298,9 +298,9 @@ public final class OutgoingFiles implements AutoCloseable {
     /** Releases the list, so that another kanban with very many files can be sent. */
     @Override
     public void close() {
-        if (items.size() > LARGE_LIST) {
+        if (entries.size() > LARGE_LIST_ENTRIES) {
             LARGE_LIST_PERMIT.release();
         }
-        items.clear();
+        entries.clear();
     }
 }

@@ -19,11 +19,11 @@ import java.util.UUID;
  */
 final class ProgressFile implements AutoCloseable {
 
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Path BOOT_ID_FILE = Path.of("/proc/sys/kernel/random/boot_id");
     private static final int WRITTEN_OFFSET = 3 * Long.BYTES;
     private static final int SYNCED_OFFSET = WRITTEN_OFFSET + Long.BYTES;
-    private static final int STORED_OFFSET = SYNCED_OFFSET + Long.BYTES;
-    private static final int SIZE = STORED_OFFSET + Long.BYTES;
+    private static final int COMPLETE_OFFSET = SYNCED_OFFSET + Long.BYTES;
+    private static final int FILE_BYTES = COMPLETE_OFFSET + Long.BYTES;
 
     private final FileChannel file;
     private final ByteBuffer fields;
@@ -48,33 +48,33 @@ final class ProgressFile implements AutoCloseable {
     static ProgressFile open(Path path, long fingerprint) throws IOException {
         FileChannel file =
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        ByteBuffer fields = ByteBuffer.allocate(SIZE);
+        ByteBuffer fields = ByteBuffer.allocate(FILE_BYTES);
         file.read(fields, 0);
-        UUID boot = bootId();
+        UUID bootId = bootId();
         Path rebootMarker = path.resolveSibling("rebooted");
-        boolean sameFiles = !fields.hasRemaining() && fields.getLong(0) == fingerprint;
-        if (!sameFiles) {
-            fields.clear().put(new byte[SIZE]);
+        boolean isSameTransfer = !fields.hasRemaining() && fields.getLong(0) == fingerprint;
+        if (!isSameTransfer) {
+            fields.clear().put(new byte[FILE_BYTES]);
             fields.putLong(0, fingerprint);
-        } else if (fields.getLong(Long.BYTES) != boot.getMostSignificantBits()
-                || fields.getLong(2 * Long.BYTES) != boot.getLeastSignificantBits()) {
+        } else if (fields.getLong(Long.BYTES) != bootId.getMostSignificantBits()
+                || fields.getLong(2 * Long.BYTES) != bootId.getLeastSignificantBits()) {
             // The boot ID has changed, so only the synced chunks count as written.
             fields.putLong(WRITTEN_OFFSET, fields.getLong(SYNCED_OFFSET));
             if (fields.getLong(SYNCED_OFFSET) > 0) {
                 Files.write(rebootMarker, new byte[0]);
             }
         }
-        fields.putLong(Long.BYTES, boot.getMostSignificantBits())
-                .putLong(2 * Long.BYTES, boot.getLeastSignificantBits());
+        fields.putLong(Long.BYTES, bootId.getMostSignificantBits())
+                .putLong(2 * Long.BYTES, bootId.getLeastSignificantBits());
         file.write(fields.clear(), 0);
         return new ProgressFile(file, fields, rebootMarker);
     }
 
     /** Returns whether the file records a completed transfer. */
-    static boolean isStored(Path path) {
+    static boolean recordsCompletion(Path path) {
         try {
             byte[] bytes = Files.readAllBytes(path);
-            return bytes.length == SIZE && ByteBuffer.wrap(bytes).getLong(STORED_OFFSET) != 0;
+            return bytes.length == FILE_BYTES && ByteBuffer.wrap(bytes).getLong(COMPLETE_OFFSET) != 0;
         } catch (IOException e) {
             return false;
         }
@@ -83,13 +83,13 @@ final class ProgressFile implements AutoCloseable {
     /** Returns the kernel's boot ID. Without one, returns a random ID, so that a reboot is assumed. */
     private static UUID bootId() throws IOException {
         try {
-            return UUID.fromString(Files.readString(BOOT).strip());
+            return UUID.fromString(Files.readString(BOOT_ID_FILE).strip());
         } catch (NoSuchFileException | IllegalArgumentException e) {
             return UUID.randomUUID();
         }
     }
 
-    long written() {
+    long writtenChunks() {
         return fields.getLong(WRITTEN_OFFSET);
     }
 
@@ -98,17 +98,17 @@ final class ProgressFile implements AutoCloseable {
      * crash, that includes the written chunks and one more. After a reboot, it includes every chunk. Returns 0 for a
      * transfer that starts from the beginning.
      */
-    long unverifiedBelow() {
-        return written() == 0 ? 0 : Files.exists(rebootMarker) ? Long.MAX_VALUE : written() + 1;
+    long partialChunksBelow() {
+        return writtenChunks() == 0 ? 0 : Files.exists(rebootMarker) ? Long.MAX_VALUE : writtenChunks() + 1;
     }
 
     /** Records the number of written chunks, without syncing the file. */
-    void written(long chunks) throws IOException {
+    void writtenChunks(long chunks) throws IOException {
         put(WRITTEN_OFFSET, chunks);
     }
 
     /** Durably records the number of synced chunks. */
-    void synced(long chunks) throws IOException {
+    void recordSynced(long chunks) throws IOException {
         put(SYNCED_OFFSET, chunks);
         file.force(false);
     }
@@ -119,7 +119,7 @@ final class ProgressFile implements AutoCloseable {
      */
     void resetSynced() throws IOException {
         if (fields.getLong(SYNCED_OFFSET) > 0) {
-            synced(0);
+            recordSynced(0);
         }
     }
 
@@ -130,13 +130,13 @@ final class ProgressFile implements AutoCloseable {
         Files.deleteIfExists(rebootMarker);
     }
 
-    boolean stored() {
-        return fields.getLong(STORED_OFFSET) != 0;
+    boolean isComplete() {
+        return fields.getLong(COMPLETE_OFFSET) != 0;
     }
 
     /** Marks the transfer as complete. If a power cut loses this mark, the files are sent again. */
-    void markStored() throws IOException {
-        put(STORED_OFFSET, 1);
+    void markComplete() throws IOException {
+        put(COMPLETE_OFFSET, 1);
     }
 
     private synchronized void put(int offset, long value) throws IOException {

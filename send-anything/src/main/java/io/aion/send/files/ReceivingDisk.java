@@ -7,34 +7,34 @@ import java.util.Set;
 /**
  * The file system to which the files of a transfer are written.
  *
- * @param keepFree the bytes that must stay free
+ * @param minFreeBytes the bytes that must stay free
  */
-record ReceivingDisk(FileStore store, long keepFree) {
+record ReceivingDisk(FileStore store, long minFreeBytes) {
 
     /**
      * File systems without sparse files, which fill holes with zeros. They are common on USB disks and memory cards.
      */
-    private static final Set<String> WITHOUT_HOLES = Set.of("vfat", "exfat", "msdos");
+    private static final Set<String> TYPES_WITHOUT_HOLES = Set.of("vfat", "exfat", "msdos");
 
     boolean supportsHoles() {
-        return !WITHOUT_HOLES.contains(store.type());
+        return !TYPES_WITHOUT_HOLES.contains(store.type());
     }
 
     /**
      * Checks that there is space for the bytes.
      *
-     * @param reserved the bytes that other transfers are about to write
+     * @param reservedBytes the bytes that other transfers are about to write
      * @throws IOException with a message for the user, if there is too little space
      */
-    void requireSpace(long bytes, long reserved) throws IOException {
-        long free = store.getUsableSpace() - keepFree - reserved;
-        if (bytes > 0 && free < bytes) {
-            throw new IOException("its disk is full: the files have " + megabytes(bytes) + ", and "
-                    + megabytes(Math.max(0, free)) + " can be used; free some there");
+    void requireSpace(long bytes, long reservedBytes) throws IOException {
+        long availableBytes = store.getUsableSpace() - minFreeBytes - reservedBytes;
+        if (bytes > 0 && availableBytes < bytes) {
+            throw new IOException("its disk is full: the files have " + formatMegabytes(bytes) + ", and "
+                    + formatMegabytes(Math.max(0, availableBytes)) + " can be used; free some there");
         }
     }
 
-    private static String megabytes(long bytes) {
+    private static String formatMegabytes(long bytes) {
         return (bytes + 999_999) / 1_000_000 + " MB";
     }
 }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  */
 final class SourcePaths {
 
-    /** Matches the folder names that {@link IncomingFileStore#key} creates. */
-    private static final Pattern TRANSFER = Pattern.compile("[0-9a-f-]{36}");
+    /** Matches the folder names that {@link IncomingFileStore#transferKey} creates. */
+    private static final Pattern TRANSFER_KEY_PATTERN = Pattern.compile("[0-9a-f-]{36}");
 
     private SourcePaths() {}
 
@@ -26,63 +26,63 @@ final class SourcePaths {
      * Returns the real path of an entry of {@code fileList}. Follows only links that stay within the microservices'
      * data.
      *
-     * @param data the folder {@code AION_HOME/Data}
+     * @param dataFolder the folder {@code AION_HOME/Data}
      * @param trail identifies the instance whose folder is the base of a relative path
      */
-    static Path find(Path data, Kanban kanban, Trail trail, String entry) throws IOException, UnsendableException {
+    static Path resolve(Path dataFolder, Kanban kanban, Trail trail, String entry) throws IOException, UnsendableException {
         Path base =
-                data.resolve(kanban.dataPath().isEmpty() ? trail.service() + "_" + trail.number() : kanban.dataPath());
-        Path source = spelledAsOnDisk(base.resolve(entry).normalize());
-        Path real = source.toRealPath();
-        if (inside(real, data) || (source.startsWith(data) && isOnLinkedDisk(real, data, data.relativize(source)))) {
-            return real;
+                dataFolder.resolve(kanban.dataPath().isEmpty() ? trail.service() + "_" + trail.number() : kanban.dataPath());
+        Path source = findSpellingOnDisk(base.resolve(entry).normalize());
+        Path realPath = source.toRealPath();
+        if (isInside(realPath, dataFolder) || (source.startsWith(dataFolder) && isOnLinkedDisk(realPath, dataFolder, dataFolder.relativize(source)))) {
+            return realPath;
         }
-        throw new UnsendableException("its file " + source + " is not in " + data
+        throw new UnsendableException("its file " + source + " is not in " + dataFolder
                 + "; only files from there cross to other devices: have it written there");
     }
 
     /**
-     * Returns whether the file is outside {@code data} only because an instance's folder, or its subfolder
+     * Returns whether the file is outside {@code dataFolder} only because an instance's folder, or its subfolder
      * {@code received}, is a link to another disk.
      */
-    private static boolean isOnLinkedDisk(Path real, Path data, Path relative) throws IOException {
-        Path owner = data.resolve(relative.getName(0));
-        if (relative.getNameCount() > 1 && inside(real, owner)) {
+    private static boolean isOnLinkedDisk(Path realPath, Path dataFolder, Path relative) throws IOException {
+        Path instanceFolder = dataFolder.resolve(relative.getName(0));
+        if (relative.getNameCount() > 1 && isInside(realPath, instanceFolder)) {
             return true;
         }
         // The path must be INSTANCE/received/TRANSFER/..., so that a link named 'received' does not expose the rest of
         // its target.
         return relative.getNameCount() > 2
-                && relative.getName(1).toString().equals(IncomingFileStore.RECEIVED)
-                && TRANSFER.matcher(relative.getName(2).toString()).matches()
-                && real.startsWith(
-                        owner.resolve(IncomingFileStore.RECEIVED).toRealPath().resolve(relative.getName(2)));
+                && relative.getName(1).toString().equals(IncomingFileStore.RECEIVED_FOLDER)
+                && TRANSFER_KEY_PATTERN.matcher(relative.getName(2).toString()).matches()
+                && realPath.startsWith(
+                        instanceFolder.resolve(IncomingFileStore.RECEIVED_FOLDER).toRealPath().resolve(relative.getName(2)));
     }
 
-    private static boolean inside(Path real, Path folder) throws IOException {
+    private static boolean isInside(Path realPath, Path folder) throws IOException {
         Path realFolder = folder.toRealPath();
-        return real.startsWith(realFolder) && !real.equals(realFolder);
+        return realPath.startsWith(realFolder) && !realPath.equals(realFolder);
     }
 
     /**
      * Returns the path in the Unicode spelling that exists on disk, or the given path if there is none. For example,
      * macOS writes "ü" as two characters, and keyboards as one.
      */
-    private static Path spelledAsOnDisk(Path path) throws IOException {
+    private static Path findSpellingOnDisk(Path path) throws IOException {
         if (path.getParent() == null || Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return path;
         }
-        Path folder = spelledAsOnDisk(path.getParent());
+        Path folder = findSpellingOnDisk(path.getParent());
         Path exact = folder.resolve(path.getFileName());
         String name = normalizedName(exact);
         // An ASCII name has only one spelling.
-        if (name.chars().allMatch(each -> each < 0x80)
+        if (name.chars().allMatch(character -> character < 0x80)
                 || Files.exists(exact, LinkOption.NOFOLLOW_LINKS)
                 || !Files.isDirectory(folder)) {
             return exact;
         }
         try (Stream<Path> siblings = Files.list(folder)) {
-            return siblings.filter(each -> normalizedName(each).equals(name))
+            return siblings.filter(sibling -> normalizedName(sibling).equals(name))
                     .min(Comparator.naturalOrder())
                     .orElse(exact);
         } catch (UncheckedIOException e) {

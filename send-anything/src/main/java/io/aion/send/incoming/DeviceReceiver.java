@@ -36,22 +36,22 @@ import org.slf4j.LoggerFactory;
 public final class DeviceReceiver implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeviceReceiver.class);
-    private static final Duration CLEAN_INTERVAL = Duration.ofHours(1);
+    private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
     /** At shutdown, how long to wait without progress while RabbitMQ is unreachable or a queue is full. */
-    private static final Duration DRAIN_ROUND = Duration.ofSeconds(2);
+    private static final Duration DRAIN_STALL_TIMEOUT = Duration.ofSeconds(2);
     /** At shutdown, the maximum wait for a slow RabbitMQ. It is shorter than the service's shutdown timeout. */
-    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(10);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final int KIB = 1024;
+    private static final int BYTES_PER_KIB = 1024;
 
     private final DeviceSockets sockets;
     private final DeviceReceiverSettings settings;
-    private final Supplier<Optional<LocalDevice>> local;
+    private final Supplier<Optional<LocalDevice>> localDevice;
     private final BrokerConnection rabbitmq;
     private final ReceiverContext context;
     private final Clock clock;
     /** Limits the memory for received kanban that RabbitMQ has not confirmed yet, in KiB. */
-    private final FairBudget budget;
+    private final FairBudget memoryBudget;
     /** A random ID by which other devices recognize this process. Setting the lowest bit ensures that it is never 0. */
     private final long processId = new SecureRandom().nextLong() | 1;
 
@@ -59,18 +59,18 @@ public final class DeviceReceiver implements AutoCloseable {
     private final ReverseDialers reverseDialers;
     private final Set<IncomingConnection> connections = ConcurrentHashMap.newKeySet();
     /** The number of connections that other devices have opened. */
-    private final AtomicInteger acceptedSockets = new AtomicInteger();
+    private final AtomicInteger acceptedSocketCount = new AtomicInteger();
 
     private final CountDownLatch closed = new CountDownLatch(1);
     private final PortBinder binder;
-    private volatile @Nullable ServerSocket server;
+    private volatile @Nullable ServerSocket serverSocket;
 
     /**
      * Creates the receiver.
      *
      * @param sockets accepts connections
-     * @param data the folder {@code AION_HOME/Data}, where received files are stored
-     * @param local this device's configuration; empty without a valid services.yml, in which case all senders are
+     * @param dataFolder the folder {@code AION_HOME/Data}, where received files are stored
+     * @param localDevice this device's configuration; empty without a valid services.yml, in which case all senders are
      *     refused
      * @param transfers records the traffic
      * @param onReceived runs for each kanban that RabbitMQ has confirmed
@@ -79,25 +79,25 @@ public final class DeviceReceiver implements AutoCloseable {
             BrokerAddress address,
             DeviceSockets sockets,
             DeviceReceiverSettings settings,
-            Path data,
-            Supplier<Optional<LocalDevice>> local,
+            Path dataFolder,
+            Supplier<Optional<LocalDevice>> localDevice,
             Clock clock,
             Transfers transfers,
             Runnable onReceived) {
         this.sockets = sockets;
         this.settings = settings;
-        this.local = local;
+        this.localDevice = localDevice;
         binder = new PortBinder(
                 new PortBinder.Endpoint(
                         "other devices", settings.address(), settings.port(), "aion.send-anything.device.port"),
-                settings.longestPause());
+                settings.maxBackoff());
         rabbitmq = BrokerConnection.open(address, "send-anything send");
         this.clock = clock;
-        IncomingFileStore fileStore = new IncomingFileStore(data, settings.keepFree());
+        IncomingFileStore fileStore = new IncomingFileStore(dataFolder, settings.minFreeBytes());
         QueuePublishers publishers = new QueuePublishers(
-                rabbitmq, new KanbanLocalizer(fileStore), local, settings.maxQueues(), settings.remembered(), clock);
-        context = new ReceiverContext(local, publishers, fileStore, new RefusedHosts(), transfers, onReceived, clock);
-        budget = new FairBudget(settings.bufferBytes() / KIB);
+                rabbitmq, new KanbanLocalizer(fileStore), localDevice, settings.maxQueues(), settings.maxRecentIds(), clock);
+        context = new ReceiverContext(localDevice, publishers, fileStore, new RefusedHosts(), transfers, onReceived, clock);
+        memoryBudget = new FairBudget(settings.bufferBytes() / BYTES_PER_KIB);
         reverseConnections = new ReverseConnections(settings.maxConnections(), clock);
         reverseDialers = new ReverseDialers(
                 (device, name) -> new ReverseDialer(device, name, processId, sockets, settings, this::receive));
@@ -120,21 +120,21 @@ public final class DeviceReceiver implements AutoCloseable {
      * Updates the reverse connections to match the devices in services.yml. Unchanged devices keep their connections.
      */
     public void updateDialers() {
-        local.get().ifPresent(reverseDialers::update);
+        localDevice.get().ifPresent(reverseDialers::update);
     }
 
     /** Starts listening in the background. If the port is in use, it keeps retrying. */
     public void start() {
         binder.open(sockets::refusalToListen, this::listen);
-        Thread.ofVirtual().name("clean-staging").start(this::clean);
+        Thread.ofVirtual().name("clean-staging").start(this::runCleanupLoop);
     }
 
     /** Periodically deletes the staging folders of old file transfers, until the receiver is closed. */
-    private void clean() {
+    private void runCleanupLoop() {
         try {
             do {
-                context.fileStore().clean(clock.instant());
-            } while (!closed.await(CLEAN_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+                context.fileStore().deleteExpired(clock.instant());
+            } while (!closed.await(CLEANUP_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -142,17 +142,17 @@ public final class DeviceReceiver implements AutoCloseable {
 
     /** Returns the actual port, or 0 while not listening. */
     public int port() {
-        ServerSocket listening = server;
+        ServerSocket listening = serverSocket;
         return listening == null ? 0 : listening.getLocalPort();
     }
 
     /** Returns why the port is not open, or an empty string if it is. */
-    public String fault() {
-        return binder.fault();
+    public String portError() {
+        return binder.error();
     }
 
     /** Returns whether the connection to RabbitMQ is open. */
-    public boolean reachesRabbitMq() {
+    public boolean isRabbitMqConnected() {
         return rabbitmq.isOpen();
     }
 
@@ -160,11 +160,11 @@ public final class DeviceReceiver implements AutoCloseable {
     private void listen(InetSocketAddress address) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(address);
-            server = socket;
-            binder.opened(port());
+            serverSocket = socket;
+            binder.markOpened(port());
             accept(socket);
         } finally {
-            server = null;
+            serverSocket = null;
         }
     }
 
@@ -177,7 +177,7 @@ public final class DeviceReceiver implements AutoCloseable {
 
     private void receive(Socket socket) {
         try (socket) {
-            Optional<DeviceSockets.AcceptedSocket> accepted = sockets.accept(socket, settings.greetWithin());
+            Optional<DeviceSockets.AcceptedSocket> accepted = sockets.accept(socket, settings.greetingTimeout());
             if (accepted.isPresent()) {
                 receive(accepted.get());
             }
@@ -189,27 +189,27 @@ public final class DeviceReceiver implements AutoCloseable {
     }
 
     private void receive(DeviceSockets.AcceptedSocket accepted) throws IOException, InterruptedException {
-        try (FrameSocket frames = new FrameSocket(accepted.socket(), settings.silence())) {
+        try (FrameSocket frames = new FrameSocket(accepted.socket(), settings.idleTimeout())) {
             try {
                 // Reverse connections have their own limit, so that they cannot crowd out senders.
-                int others = acceptedSockets.getAndIncrement() - reverseConnections.size();
-                String refusal = others < settings.maxConnections()
-                        ? accepted.refusal()
+                int senderConnections = acceptedSocketCount.getAndIncrement() - reverseConnections.size();
+                String refusal = senderConnections < settings.maxConnections()
+                        ? accepted.refusalReason()
                         : "there are " + settings.maxConnections()
                                 + " connections already; aion.send-anything.device.max-connections there allows more";
                 if (!refusal.isEmpty()) {
-                    if (context.refusedHosts().shouldLog(frames.remote(), refusal)) {
-                        LOG.warn("the connection of {} is refused: {}", frames.remote(), refusal);
+                    if (context.refusedHosts().shouldLog(frames.remoteAddress(), refusal)) {
+                        LOG.warn("the connection of {} is refused: {}", frames.remoteAddress(), refusal);
                     }
                     frames.close(refusal);
                 } else {
                     handle(
                             frames,
                             accepted.device(),
-                            connection -> connection.run(settings.greetWithin(), reverseConnections));
+                            connection -> connection.run(settings.greetingTimeout(), reverseConnections));
                 }
             } finally {
-                acceptedSockets.decrementAndGet();
+                acceptedSocketCount.decrementAndGet();
             }
         }
     }
@@ -224,7 +224,7 @@ public final class DeviceReceiver implements AutoCloseable {
     }
 
     private void handle(FrameSocket frames, String device, ConnectionTask task) throws InterruptedException {
-        try (IncomingConnection connection = new IncomingConnection(frames, device, context, budget, processId)) {
+        try (IncomingConnection connection = new IncomingConnection(frames, device, context, memoryBudget, processId)) {
             connections.add(connection);
             try {
                 if (closed.getCount() > 0) {
@@ -244,7 +244,7 @@ public final class DeviceReceiver implements AutoCloseable {
     public void close() {
         closed.countDown();
         binder.close();
-        ServerSocket listening = server;
+        ServerSocket listening = serverSocket;
         if (listening != null) {
             ConnectionFaults.closeQuietly(listening);
         }
@@ -261,20 +261,20 @@ public final class DeviceReceiver implements AutoCloseable {
      * the restart, which creates a duplicate if RabbitMQ already has that kanban.
      */
     private void drainConnections() {
-        long deadline = System.nanoTime() + DRAIN_LIMIT.toNanos();
+        long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
         List<IncomingConnection> draining =
                 connections.stream().filter(IncomingConnection::startDraining).toList();
         try {
             while (deadline - System.nanoTime() > 0 && !draining.stream().allMatch(IncomingConnection::isClosed)) {
-                int unanswered = unanswered(draining);
-                long nacked = context.publishers().nacked();
-                long roundEnd = System.nanoTime() + Math.min(deadline - System.nanoTime(), DRAIN_ROUND.toNanos());
+                int unansweredBefore = countUnanswered(draining);
+                long nacksBefore = context.publishers().nackCount();
+                long roundEnd = System.nanoTime() + Math.min(deadline - System.nanoTime(), DRAIN_STALL_TIMEOUT.toNanos());
                 for (IncomingConnection connection : draining) {
                     connection.awaitEnd(Duration.ofNanos(roundEnd - System.nanoTime()));
                 }
                 // Give up if a round made no progress while RabbitMQ was unreachable or a full queue rejected messages.
-                boolean stuck = !rabbitmq.isOpen() || context.publishers().nacked() > nacked;
-                if (unanswered == 0 || (stuck && unanswered(draining) >= unanswered)) {
+                boolean isStalled = !rabbitmq.isOpen() || context.publishers().nackCount() > nacksBefore;
+                if (unansweredBefore == 0 || (isStalled && countUnanswered(draining) >= unansweredBefore)) {
                     return;
                 }
             }
@@ -283,7 +283,7 @@ public final class DeviceReceiver implements AutoCloseable {
         }
     }
 
-    private static int unanswered(List<IncomingConnection> connections) {
-        return connections.stream().mapToInt(IncomingConnection::unanswered).sum();
+    private static int countUnanswered(List<IncomingConnection> connections) {
+        return connections.stream().mapToInt(IncomingConnection::unansweredCount).sum();
     }
 }

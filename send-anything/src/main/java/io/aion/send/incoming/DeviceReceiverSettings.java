@@ -7,25 +7,25 @@ import java.time.Duration;
  *
  * @param address address to listen on
  * @param port port to listen on; 0 chooses a free one
- * @param plainText whether other hosts may send without encryption
+ * @param allowsPlainText whether other hosts may send without encryption
  * @param maxConnections maximum number of connections
  * @param maxQueues maximum number of source queues, across all senders
  * @param bufferBytes maximum size of the kanban that RabbitMQ has not confirmed
- * @param greetWithin timeout for the first frame of a connection
- * @param silence idle time after which a connection counts as lost
- * @param remembered number of kanban IDs to remember per queue, to detect duplicates
- * @param longestPause maximum delay between two attempts to listen or to open a reverse connection
- * @param keepFree bytes that incoming files must leave free on the disk
+ * @param greetingTimeout timeout for the first frame of a connection
+ * @param idleTimeout idle time after which a connection counts as lost
+ * @param maxRecentIds number of kanban IDs to remember per queue, to detect duplicates
+ * @param maxBackoff maximum delay between two attempts to listen or to open a reverse connection
+ * @param minFreeBytes bytes that incoming files must leave free on the disk
  */
 public record DeviceReceiverSettings(
         String address,
         int port,
-        boolean plainText,
+        boolean allowsPlainText,
         int maxConnections,
         int maxQueues,
         int bufferBytes,
-        Duration greetWithin,
-        Duration silence,
-        int remembered,
-        Duration longestPause,
-        long keepFree) {}
+        Duration greetingTimeout,
+        Duration idleTimeout,
+        int maxRecentIds,
+        Duration maxBackoff,
+        long minFreeBytes) {}

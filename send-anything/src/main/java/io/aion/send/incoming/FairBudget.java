@@ -13,11 +13,11 @@ import java.util.Map;
  */
 final class FairBudget {
 
-    private final Map<String, Integer> held = new HashMap<>();
-    private int free;
+    private final Map<String, Integer> heldByDevice = new HashMap<>();
+    private int available;
 
-    FairBudget(int size) {
-        free = size;
+    FairBudget(int capacity) {
+        available = capacity;
     }
 
     /**
@@ -26,18 +26,18 @@ final class FairBudget {
      * @return false on timeout
      */
     synchronized boolean acquire(String device, int amount, Duration timeout) throws InterruptedException {
-        if (!Monitors.await(this, timeout, () -> held.getOrDefault(device, 0) + amount <= free)) {
+        if (!Monitors.await(this, timeout, () -> heldByDevice.getOrDefault(device, 0) + amount <= available)) {
             return false;
         }
-        held.merge(device, amount, Integer::sum);
-        free -= amount;
+        heldByDevice.merge(device, amount, Integer::sum);
+        available -= amount;
         return true;
     }
 
     /** Releases a part that the device has acquired. */
     synchronized void release(String device, int amount) {
-        held.computeIfPresent(device, (_, total) -> total == amount ? null : total - amount);
-        free += amount;
+        heldByDevice.computeIfPresent(device, (_, total) -> total == amount ? null : total - amount);
+        available += amount;
         notifyAll();
     }
 }

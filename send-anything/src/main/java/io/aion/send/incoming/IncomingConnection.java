@@ -24,40 +24,40 @@ import org.slf4j.LoggerFactory;
 final class IncomingConnection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(IncomingConnection.class);
-    private static final int KIB = 1024;
+    private static final int BYTES_PER_KIB = 1024;
     /** While the budget is used up, a heartbeat checks this often that the device is still there. */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
     private final FrameSocket socket;
-    private final String trustedName;
+    private final String authenticatedName;
     private final ReceiverContext context;
-    private final FairBudget budget;
+    private final FairBudget memoryBudget;
     private final long processId;
     /**
      * The answers to send. A separate thread writes them, so that RabbitMQ's thread never waits for a slow connection.
      */
     private final BlockingQueue<Frame> answers = new LinkedBlockingQueue<>();
     /** The number of unanswered kanban. */
-    private final AtomicInteger pending = new AtomicInteger();
+    private final AtomicInteger unansweredCount = new AtomicInteger();
 
     /** Whether a kanban has arrived. Senders use separate connections for files, on which this stays false. */
     private volatile boolean carriesKanban;
 
-    private volatile boolean draining;
+    private volatile boolean isDraining;
 
     /**
      * Wraps a connection that either device has opened.
      *
-     * @param trustedName the authenticated name of the other device; empty if it is not authenticated
-     * @param budget the shared limit for kanban that RabbitMQ has not confirmed, in KiB
+     * @param authenticatedName the authenticated name of the other device; empty if it is not authenticated
+     * @param memoryBudget the shared limit for kanban that RabbitMQ has not confirmed, in KiB
      * @param processId the random ID of this process
      */
     IncomingConnection(
-            FrameSocket socket, String trustedName, ReceiverContext context, FairBudget budget, long processId) {
+            FrameSocket socket, String authenticatedName, ReceiverContext context, FairBudget memoryBudget, long processId) {
         this.socket = socket;
-        this.trustedName = trustedName;
+        this.authenticatedName = authenticatedName;
         this.context = context;
-        this.budget = budget;
+        this.memoryBudget = memoryBudget;
         this.processId = processId;
     }
 
@@ -70,16 +70,16 @@ final class IncomingConnection implements AutoCloseable {
      *
      * @param reverseConnections takes over the connection if the other device opened it in order to receive
      */
-    void run(Duration greetWithin, ReverseConnections reverseConnections) throws InterruptedException {
+    void run(Duration greetingTimeout, ReverseConnections reverseConnections) throws InterruptedException {
         runAndClose(() -> {
-            Frame.Hello peer = welcome(readGreeting(greetWithin));
-            socket.keepAlive();
+            Frame.Hello greeting = acceptGreeting(readGreeting(greetingTimeout));
+            socket.startHeartbeats();
             // A peer that wants to send gives no process ID. One that gives an ID offers a reverse connection.
-            if (peer.processId() == 0) {
-                receive(peer);
+            if (greeting.processId() == 0) {
+                receive(greeting);
             } else {
-                logIfUnlisted(peer.from());
-                reverseConnections.hold(peer.from(), peer.processId(), !trustedName.isEmpty(), socket);
+                logIfUnlisted(greeting.from());
+                reverseConnections.addAndAwaitClose(greeting.from(), greeting.processId(), !authenticatedName.isEmpty(), socket);
             }
         });
     }
@@ -102,9 +102,9 @@ final class IncomingConnection implements AutoCloseable {
      * renamed, or may only send.
      */
     private void logIfUnlisted(String device) {
-        if (context.local()
+        if (context.localDevice()
                 .get()
-                .filter(local -> local.file().devices().containsKey(device))
+                .filter(local -> local.servicesFile().devices().containsKey(device))
                 .isEmpty()) {
             LOG.info("device {} gets no kanban from here: devices in services.yml does not have it", device);
         }
@@ -112,7 +112,7 @@ final class IncomingConnection implements AutoCloseable {
 
     /** Serves a reverse connection that this device has opened, after the other device's greeting. */
     void run(Frame.Hello hello) throws InterruptedException {
-        runAndClose(() -> receive(welcome(hello)));
+        runAndClose(() -> receive(acceptGreeting(hello)));
     }
 
     private void runAndClose(ReadLoop task) throws InterruptedException {
@@ -123,12 +123,12 @@ final class IncomingConnection implements AutoCloseable {
             socket.close(String.valueOf(e.getMessage()));
         } catch (ProtocolViolationException e) {
             String reason = String.valueOf(e.getMessage());
-            if (context.refusedHosts().shouldLog(socket.remote(), reason)) {
-                LOG.warn("the connection of {} is closed: {}", socket.remote(), reason);
+            if (context.refusedHosts().shouldLog(socket.remoteAddress(), reason)) {
+                LOG.warn("the connection of {} is closed: {}", socket.remoteAddress(), reason);
             }
             socket.close(reason);
         } catch (IOException e) {
-            LOG.info("the connection of {} has ended: {}", socket.remote(), e.getMessage());
+            LOG.info("the connection of {} has ended: {}", socket.remoteAddress(), e.getMessage());
         } finally {
             socket.close();
             context.publishers().dropDisconnected();
@@ -140,56 +140,56 @@ final class IncomingConnection implements AutoCloseable {
      *
      * @return the greeting, with the sender's authenticated name if there is one
      */
-    private Frame.Hello welcome(Frame.Hello hello) throws IOException {
-        if (hello.version() > Frame.VERSION) {
+    private Frame.Hello acceptGreeting(Frame.Hello hello) throws IOException {
+        if (hello.version() > Frame.MAX_VERSION) {
             throw new ProtocolViolationException("device '" + hello.from() + "' speaks version " + hello.version()
-                    + " of the protocol and this one version " + Frame.VERSION + "; update the older AION");
+                    + " of the protocol and this one version " + Frame.MAX_VERSION + "; update the older AION");
         }
-        String refusal = context.local()
+        String refusal = context.localDevice()
                 .get()
                 .map(local -> {
-                    String authError = trustedName.isEmpty() ? local.impersonationError(hello.from()) : "";
-                    return authError.isEmpty() ? local.nameError(hello.to()) : authError;
+                    String authError = authenticatedName.isEmpty() ? local.checkImpersonation(hello.from()) : "";
+                    return authError.isEmpty() ? local.checkOwnName(hello.to()) : authError;
                 })
                 .orElse("device '" + hello.to() + "' has no valid services.yml yet");
         if (!refusal.isEmpty()) {
             throw new ProtocolViolationException(refusal);
         }
-        int version = Math.min(hello.newest(), Frame.VERSION);
-        socket.send(new Frame.Welcome(version, version < Frame.WITH_REVERSE_CONNECTIONS ? 0 : processId));
-        context.refusedHosts().accepted(socket.remote());
-        return trustedName.isEmpty()
+        int version = Math.min(hello.newest(), Frame.MAX_VERSION);
+        socket.send(new Frame.Welcome(version, version < Frame.REVERSE_SINCE_VERSION ? 0 : processId));
+        context.refusedHosts().forget(socket.remoteAddress());
+        return authenticatedName.isEmpty()
                 ? hello
-                : new Frame.Hello(hello.version(), trustedName, hello.to(), hello.newest(), hello.processId());
+                : new Frame.Hello(hello.version(), authenticatedName, hello.to(), hello.newest(), hello.processId());
     }
 
     private void receive(Frame.Hello hello) throws IOException, InterruptedException {
-        LOG.info("device {} sends kanban from {}", hello.from(), socket.remote());
+        LOG.info("device {} sends kanban from {}", hello.from(), socket.remoteAddress());
         Thread writer = Thread.ofVirtual().name("answers").start(this::writeAnswers);
-        try (IncomingTransfers files = new IncomingTransfers(hello.from(), context, answers::add)) {
-            readFrames(hello, files);
+        try (IncomingTransfers transfers = new IncomingTransfers(hello.from(), context, answers::add)) {
+            readFrames(hello, transfers);
         } finally {
             writer.interrupt();
         }
     }
 
-    private void readFrames(Frame.Hello hello, IncomingTransfers files) throws IOException, InterruptedException {
+    private void readFrames(Frame.Hello hello, IncomingTransfers transfers) throws IOException, InterruptedException {
         while (true) {
-            int length = socket.awaitFrame(FrameSocket.MAX_FRAME);
+            int length = socket.awaitFrame(FrameSocket.MAX_FRAME_BYTES);
             if (socket.isChunk()) {
-                files.receiveChunk(socket, length);
+                transfers.receiveChunk(socket, length);
                 continue;
             }
             // Small control frames are processed immediately and need no budget.
-            int kib = socket.isKanban() || length > FrameSocket.SMALL_FRAME ? length / KIB + 1 : 0;
-            awaitBudget(hello.from(), kib);
-            boolean queued = false;
+            int sizeKib = socket.isKanban() || length > FrameSocket.MAX_CONTROL_FRAME_BYTES ? length / BYTES_PER_KIB + 1 : 0;
+            awaitBudget(hello.from(), sizeKib);
+            boolean isQueued = false;
             try {
                 switch (socket.receive(length)) {
-                    case Frame.KanbanMessage message -> queued = receive(hello, message, kib);
-                    case Frame.Offer offer -> files.begin(offer);
-                    case Frame.Sent sent -> files.finish(sent);
-                    case Frame.Withdrawn withdrawn -> files.onWithdrawn(withdrawn);
+                    case Frame.KanbanMessage message -> isQueued = receive(hello, message, sizeKib);
+                    case Frame.Offer offer -> transfers.begin(offer);
+                    case Frame.Sent sent -> transfers.finish(sent);
+                    case Frame.Withdrawn withdrawn -> transfers.onWithdrawn(withdrawn);
                     case Frame.Heartbeat() -> {}
                     case Frame.Bye bye -> throw new IOException(bye.reason());
                     case Frame.Hello _,
@@ -202,16 +202,16 @@ final class IncomingConnection implements AutoCloseable {
                         throw new ProtocolViolationException("something came that is neither a kanban nor files");
                 }
             } finally {
-                if (!queued) {
-                    budget.release(hello.from(), kib);
+                if (!isQueued) {
+                    memoryBudget.release(hello.from(), sizeKib);
                 }
             }
         }
     }
 
     /** Waits for budget before a frame is read, which applies backpressure to the sender. */
-    private void awaitBudget(String device, int kib) throws IOException, InterruptedException {
-        while (kib > 0 && !budget.acquire(device, kib, HEARTBEAT_INTERVAL)) {
+    private void awaitBudget(String device, int sizeKib) throws IOException, InterruptedException {
+        while (sizeKib > 0 && !memoryBudget.acquire(device, sizeKib, HEARTBEAT_INTERVAL)) {
             // A failed write is the only sign of a lost peer, because this thread is not reading.
             socket.send(new Frame.Heartbeat());
         }
@@ -222,12 +222,12 @@ final class IncomingConnection implements AutoCloseable {
      *
      * @return false during shutdown, in which case the sender resends it
      */
-    private boolean receive(Frame.Hello hello, Frame.KanbanMessage message, int kib) throws ProtocolViolationException {
+    private boolean receive(Frame.Hello hello, Frame.KanbanMessage message, int sizeKib) throws ProtocolViolationException {
         carriesKanban = true;
-        context.transfers().traffic(hello.from()).received(message.body().length);
-        pending.incrementAndGet();
-        if (draining) {
-            countAnswered();
+        context.transfers().traffic(hello.from()).receivedBytes(message.body().length);
+        unansweredCount.incrementAndGet();
+        if (isDraining) {
+            markAnswered();
             return false;
         }
         context.publishers()
@@ -235,24 +235,24 @@ final class IncomingConnection implements AutoCloseable {
                         hello,
                         message,
                         socket::isClosed,
-                        outcome -> onOutcome(hello.from(), message.sequence(), kib, outcome));
+                        outcome -> onOutcome(hello.from(), message.sequence(), sizeKib, outcome));
         return true;
     }
 
-    private void countAnswered() {
+    private void markAnswered() {
         // At shutdown, the last answer is followed by a goodbye. A file connection gets no goodbye, because the sender
         // would then also close its kanban connection, and miss the answers on that connection.
-        if (pending.decrementAndGet() == 0 && draining && carriesKanban) {
+        if (unansweredCount.decrementAndGet() == 0 && isDraining && carriesKanban) {
             answers.add(new Frame.Bye("its AION stops"));
         }
     }
 
-    private void onOutcome(String device, long sequence, int kib, Outcome outcome) {
-        budget.release(device, kib);
+    private void onOutcome(String device, long sequence, int sizeKib, Outcome outcome) {
+        memoryBudget.release(device, sizeKib);
         switch (outcome) {
-            case Outcome.Taken(boolean first) -> {
-                if (first) {
-                    context.taken().run();
+            case Outcome.Confirmed(boolean isNew) -> {
+                if (isNew) {
+                    context.onConfirmed().run();
                 }
                 answers.add(new Frame.Accepted(sequence));
             }
@@ -260,7 +260,7 @@ final class IncomingConnection implements AutoCloseable {
             // The device resends unanswered kanban on its next connection.
             case Outcome.Unknown() -> socket.close();
         }
-        countAnswered();
+        markAnswered();
     }
 
     private void writeAnswers() {
@@ -282,15 +282,15 @@ final class IncomingConnection implements AutoCloseable {
      */
     boolean startDraining() {
         // Count a dummy kanban and answer it, which sends the goodbye at once if nothing else is pending.
-        pending.incrementAndGet();
-        draining = true;
-        countAnswered();
+        unansweredCount.incrementAndGet();
+        isDraining = true;
+        markAnswered();
         return carriesKanban;
     }
 
     /** Returns the number of accepted kanban that are not answered yet. */
-    int unanswered() {
-        return pending.get();
+    int unansweredCount() {
+        return unansweredCount.get();
     }
 
     boolean isClosed() {

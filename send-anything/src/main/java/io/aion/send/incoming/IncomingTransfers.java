@@ -8,7 +8,7 @@ import io.aion.send.protocol.ChunkFrame;
 import io.aion.send.protocol.Frame;
 import io.aion.send.protocol.FrameSocket;
 import io.aion.send.protocol.ProtocolViolationException;
-import io.aion.send.transfer.Traffic;
+import io.aion.send.transfer.DeviceTraffic;
 import io.aion.send.transfer.Transfer;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -39,78 +39,78 @@ final class IncomingTransfers implements AutoCloseable {
      *
      * @param owner the microservice instance whose folder receives the files
      * @param key identifies the transfer across connections
-     * @param shown the progress that users see
+     * @param progress the progress that users see
      */
-    private record ActiveTransfer(Frame.Offer offer, String owner, String key, IncomingFiles files, Transfer shown) {}
+    private record ActiveTransfer(Frame.Offer offer, String owner, String key, IncomingFiles files, Transfer progress) {}
 
-    private final String device;
+    private final String senderName;
     private final ReceiverContext context;
     private final IncomingFileStore fileStore;
-    private final Traffic traffic;
-    private final Consumer<Frame> answers;
-    private final Map<Long, ActiveTransfer> active = new ConcurrentHashMap<>();
+    private final DeviceTraffic traffic;
+    private final Consumer<Frame> answerSink;
+    private final Map<Long, ActiveTransfer> activeTransfers = new ConcurrentHashMap<>();
     private final Map<String, Integer> checksumErrors = new HashMap<>();
     /** The chunk buffer. It is allocated on demand, because most connections carry no files. */
     private @Nullable ChunkFrame chunk;
     /**
      * Identifies the last logged failure by its kanban and exception type, so that retries do not repeat the warning.
      */
-    private String lastLogged = "";
+    private String lastLogKey = "";
 
-    IncomingTransfers(String device, ReceiverContext context, Consumer<Frame> answers) {
-        this.device = device;
+    IncomingTransfers(String senderName, ReceiverContext context, Consumer<Frame> answerSink) {
+        this.senderName = senderName;
         this.context = context;
         fileStore = context.fileStore();
-        traffic = context.transfers().traffic(device);
-        this.answers = answers;
+        traffic = context.transfers().traffic(senderName);
+        this.answerSink = answerSink;
     }
 
     void begin(Frame.Offer offer) throws ProtocolViolationException {
-        if (active.size() >= Frame.Offer.MAX_CONCURRENT) {
+        if (activeTransfers.size() >= Frame.Offer.MAX_CONCURRENT) {
             throw new ProtocolViolationException(
                     "more than " + Frame.Offer.MAX_CONCURRENT + " transfers were begun at once");
         }
         IncomingRoute.Address address =
                 new IncomingRoute.Address(offer.service(), offer.number(), offer.byKey(), offer.connectionKey());
-        Optional<LocalDevice> local = context.local().get();
-        if (local.isEmpty()) {
-            answers.accept(new Frame.RetryLater(offer.transfer(), "it has no valid services.yml"));
+        Optional<LocalDevice> localDevice = context.localDevice().get();
+        if (localDevice.isEmpty()) {
+            answerSink.accept(new Frame.RetryLater(offer.transfer(), "it has no valid services.yml"));
             return;
         }
         // A refusal may be postponed, because a services.yml that adds the target may be about to arrive.
-        switch (local.get().route(device, address)) {
+        switch (localDevice.get().route(senderName, address)) {
             case IncomingRoute.Refused(String reason)
-            when local.get().delay().shouldWait(device, offer.service()) ->
-                answers.accept(new Frame.RetryLater(offer.transfer(), reason));
-            case IncomingRoute.Refused refused -> answers.accept(new Frame.Refused(offer.transfer(), refused.reason()));
-            case IncomingRoute.Direct direct -> begin(offer, direct.owner());
-            case IncomingRoute.Finished finished -> begin(offer, finished.owner());
+            when localDevice.get().refusalDelay().shouldWait(senderName, offer.service()) ->
+                answerSink.accept(new Frame.RetryLater(offer.transfer(), reason));
+            case IncomingRoute.Refused refused -> answerSink.accept(new Frame.Refused(offer.transfer(), refused.reason()));
+            case IncomingRoute.Direct direct -> begin(offer, direct.folderName());
+            case IncomingRoute.AsOutput finished -> begin(offer, finished.folderName());
         }
     }
 
     private void begin(Frame.Offer offer, String owner) {
-        String key = IncomingFileStore.key(device, offer.queue(), offer.kanban());
+        String key = IncomingFileStore.transferKey(senderName, offer.queue(), offer.kanban());
         try {
             IncomingFiles files = fileStore.begin(owner, key, offer);
-            if (files.isStored()) {
+            if (files.isComplete()) {
                 fileStore.release(files);
-                answers.accept(new Frame.Stored(offer.transfer(), owner));
+                answerSink.accept(new Frame.Stored(offer.transfer(), owner));
                 return;
             }
-            ActiveTransfer transfer = new ActiveTransfer(offer, owner, key, files, shown(offer));
-            traffic.begin(transfer.shown());
-            active.put(offer.transfer(), transfer);
+            ActiveTransfer transfer = new ActiveTransfer(offer, owner, key, files, newProgress(offer));
+            traffic.add(transfer.progress());
+            activeTransfers.put(offer.transfer(), transfer);
             // After a "fresh" offer, the sender starts at chunk 0 at once. Otherwise it waits to hear where to resume.
             if (!offer.fresh()) {
-                answers.accept(new Frame.Resume(offer.transfer(), files.nextChunk()));
+                answerSink.accept(new Frame.Resume(offer.transfer(), files.nextChunk()));
             }
         } catch (IOException e) {
             retryLater(offer, e);
         }
     }
 
-    private Transfer shown(Frame.Offer offer) {
-        var shown = new Transfer(new Transfer.Identity(
+    private Transfer newProgress(Frame.Offer offer) {
+        var progress = new Transfer(new Transfer.Identity(
                 offer.kanban(),
                 offer.flow(),
                 offer.service(),
@@ -118,8 +118,8 @@ final class IncomingTransfers implements AutoCloseable {
                 // False marks the transfer as incoming.
                 false,
                 context.clock().instant()));
-        shown.setSize(offer.files(), offer.bytes());
-        return shown;
+        progress.setSize(offer.files(), offer.bytes());
+        return progress;
     }
 
     /** Reads a chunk and writes it to its files. */
@@ -127,27 +127,27 @@ final class IncomingTransfers implements AutoCloseable {
         ChunkFrame buffer = chunk == null ? new ChunkFrame() : chunk;
         chunk = buffer;
         socket.receive(buffer, length);
-        traffic.received(length);
-        ActiveTransfer transfer = active.get(buffer.transfer());
+        traffic.receivedBytes(length);
+        ActiveTransfer transfer = activeTransfers.get(buffer.transferId());
         if (transfer == null) {
             // The chunk was already in flight when its transfer was refused.
             return;
         }
         if (!buffer.isIntact()) {
-            onChecksumError(transfer, buffer.number());
+            onChecksumError(transfer, buffer.chunkNumber());
             return;
         }
         try {
             transfer.files().write(buffer);
-            transfer.shown()
-                    .transferred(transfer.offer().bytes() - transfer.files().remainingBytes());
+            transfer.progress()
+                    .transferredBytes(transfer.offer().bytes() - transfer.files().remainingBytes());
         } catch (IOException e) {
             fail(transfer, e);
         }
     }
 
-    private void onChecksumError(ActiveTransfer transfer, long number) {
-        String reason = "chunk " + number + " of its files was damaged on the way";
+    private void onChecksumError(ActiveTransfer transfer, long chunkNumber) {
+        String reason = "chunk " + chunkNumber + " of its files was damaged on the way";
         if (checksumErrors.merge(transfer.key(), 1, Integer::sum) < MAX_CHECKSUM_ERRORS) {
             fail(transfer, new IOException(reason));
         } else {
@@ -159,7 +159,7 @@ final class IncomingTransfers implements AutoCloseable {
     }
 
     void finish(Frame.Sent sent) {
-        ActiveTransfer transfer = active.get(sent.transfer());
+        ActiveTransfer transfer = activeTransfers.get(sent.transfer());
         if (transfer == null) {
             return;
         }
@@ -167,9 +167,9 @@ final class IncomingTransfers implements AutoCloseable {
             transfer.files().finish(sent.chunks(), failure -> {
                 if (failure != null) {
                     fail(transfer, failure);
-                } else if (active.remove(sent.transfer()) != null) {
-                    end(transfer);
-                    answers.accept(new Frame.Stored(sent.transfer(), transfer.owner()));
+                } else if (activeTransfers.remove(sent.transfer()) != null) {
+                    release(transfer);
+                    answerSink.accept(new Frame.Stored(sent.transfer(), transfer.owner()));
                 }
             });
         } catch (IOException e) {
@@ -179,36 +179,36 @@ final class IncomingTransfers implements AutoCloseable {
 
     /** Discards a transfer that the sender has cancelled. */
     void onWithdrawn(Frame.Withdrawn withdrawn) {
-        ActiveTransfer transfer = active.remove(withdrawn.transfer());
+        ActiveTransfer transfer = activeTransfers.remove(withdrawn.transfer());
         if (transfer != null) {
-            warning(transfer.offer())
-                    .log("device {} has given up the files of a kanban: {}", device, withdrawn.reason());
+            warningFor(transfer.offer())
+                    .log("device {} has given up the files of a kanban: {}", senderName, withdrawn.reason());
             discard(transfer);
         }
     }
 
     private void fail(ActiveTransfer transfer, IOException failure) {
-        if (active.remove(transfer.offer().transfer()) == null) {
+        if (activeTransfers.remove(transfer.offer().transfer()) == null) {
             return;
         }
         if (isPermanent(failure)) {
             String reason = describe(failure);
-            warning(transfer.offer()).log("the files of a kanban from device {} are refused: {}", device, reason);
+            warningFor(transfer.offer()).log("the files of a kanban from device {} are refused: {}", senderName, reason);
             discard(transfer);
-            answers.accept(new Frame.Refused(transfer.offer().transfer(), reason));
+            answerSink.accept(new Frame.Refused(transfer.offer().transfer(), reason));
         } else {
-            end(transfer);
+            release(transfer);
             retryLater(transfer.offer(), failure);
         }
     }
 
-    private void end(ActiveTransfer transfer) {
-        traffic.end(transfer.shown());
+    private void release(ActiveTransfer transfer) {
+        traffic.remove(transfer.progress());
         fileStore.release(transfer.files());
     }
 
     private void discard(ActiveTransfer transfer) {
-        traffic.end(transfer.shown());
+        traffic.remove(transfer.progress());
         try {
             fileStore.discard(transfer.files());
         } catch (IOException e) {
@@ -219,14 +219,14 @@ final class IncomingTransfers implements AutoCloseable {
     private void retryLater(Frame.Offer offer, IOException failure) {
         String reason = describe(failure);
         String logKey = offer.queue() + offer.kanban() + failure.getClass();
-        if (!logKey.equals(lastLogged)) {
-            lastLogged = logKey;
-            warning(offer).log("the files of a kanban from device {} have to wait: {}", device, reason);
+        if (!logKey.equals(lastLogKey)) {
+            lastLogKey = logKey;
+            warningFor(offer).log("the files of a kanban from device {} have to wait: {}", senderName, reason);
         }
-        answers.accept(new Frame.RetryLater(offer.transfer(), reason));
+        answerSink.accept(new Frame.RetryLater(offer.transfer(), reason));
     }
 
-    private static org.slf4j.spi.LoggingEventBuilder warning(Frame.Offer offer) {
+    private static org.slf4j.spi.LoggingEventBuilder warningFor(Frame.Offer offer) {
         return KanbanLogLine.withIds(LOG.atWarn(), offer.kanban(), null);
     }
 
@@ -236,8 +236,8 @@ final class IncomingTransfers implements AutoCloseable {
      */
     private static boolean isPermanent(IOException failure) {
         return failure instanceof ProtocolViolationException
-                || (failure instanceof FileSystemException file
-                        && String.valueOf(file.getReason()).contains("too long"))
+                || (failure instanceof FileSystemException fileError
+                        && String.valueOf(fileError.getReason()).contains("too long"))
                 || "File too large".equals(failure.getMessage());
     }
 
@@ -245,10 +245,10 @@ final class IncomingTransfers implements AutoCloseable {
     static String describe(Exception failure) {
         return switch (failure) {
             case AccessDeniedException denied -> "AION's user may not write to " + denied.getFile() + " there";
-            case FileAlreadyExistsException file ->
-                file.getFile()
+            case FileAlreadyExistsException fileError ->
+                fileError.getFile()
                         + " there is no folder, or a link to a folder that is missing; mount its disk, or remove it";
-            case FileSystemException file when file.getReason() != null -> file.getReason() + ": " + file.getFile();
+            case FileSystemException fileError when fileError.getReason() != null -> fileError.getReason() + ": " + fileError.getFile();
             default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
         };
     }
@@ -256,7 +256,7 @@ final class IncomingTransfers implements AutoCloseable {
     /** Ends all transfers, and keeps their partial files for the next connection. */
     @Override
     public void close() {
-        active.values().forEach(this::end);
-        active.clear();
+        activeTransfers.values().forEach(this::release);
+        activeTransfers.clear();
     }
 }

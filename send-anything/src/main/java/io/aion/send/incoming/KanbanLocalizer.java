@@ -30,11 +30,11 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
     /**
      * Returns the kanban's body with local paths.
      *
-     * @param device the sending device
+     * @param senderName the sending device
      * @param owner the receiving instance, {@code <service>_<number>}
      * @throws IllegalStateException if the files no longer exist, so that the sender must resend them
      */
-    byte[] body(String device, Frame.KanbanMessage message, AMQP.BasicProperties properties, String owner) {
+    byte[] localizeBody(String senderName, Frame.KanbanMessage message, AMQP.BasicProperties properties, String owner) {
         if (!message.hasPaths()) {
             return message.body();
         }
@@ -47,7 +47,7 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         Kanban kanban = decoded.kanban();
         // filesOf names the instance whose folder received the files. It is empty if no files were transferred.
         if (message.filesOf().isEmpty()) {
-            String folder = fileStore.folder(owner).toString();
+            String folder = fileStore.instanceFolder(owner).toString();
             return KanbanCodec.withPaths(
                     properties.getContentType(), message.body(), folder, kanban.fileList(), Map.of());
         }
@@ -56,8 +56,8 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         }
         String id = properties.getMessageId() == null ? "" : properties.getMessageId();
         Path folder = kanban.fileList().isEmpty()
-                ? fileStore.folder(message.filesOf())
-                : fileStore.destination(message.filesOf(), IncomingFileStore.key(device, message.queue(), id));
+                ? fileStore.instanceFolder(message.filesOf())
+                : fileStore.destination(message.filesOf(), IncomingFileStore.transferKey(senderName, message.queue(), id));
         List<Path> files = TransferPaths.relativePaths(kanban.dataPath(), kanban.fileList()).stream()
                 .map(folder::resolve)
                 .toList();
@@ -74,19 +74,19 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
      * Returns the headers with the send time set to now, so that the time spent waiting on the other device does not
      * count as local latency. The start and end times of the producing handler are shifted by the same amount.
      *
-     * @param now microseconds since the epoch
+     * @param nowMicros microseconds since the epoch
      */
-    static Map<String, Object> headers(Map<String, Object> headers, long now) {
-        Map<String, Object> local = new HashMap<>(headers);
-        local.put(TrailHeaders.SENT, now);
+    static Map<String, Object> localizeHeaders(Map<String, Object> headers, long nowMicros) {
+        Map<String, Object> localHeaders = new HashMap<>(headers);
+        localHeaders.put(TrailHeaders.SENT, nowMicros);
         if (headers.get(TrailHeaders.SENT) instanceof Number sent) {
-            for (String time : List.of(TrailHeaders.ENTERED, TrailHeaders.LEFT)) {
-                if (headers.get(time) instanceof Number remote) {
-                    local.put(time, now - (sent.longValue() - remote.longValue()));
+            for (String timeHeader : List.of(TrailHeaders.ENTERED, TrailHeaders.LEFT)) {
+                if (headers.get(timeHeader) instanceof Number remoteTime) {
+                    localHeaders.put(timeHeader, nowMicros - (sent.longValue() - remoteTime.longValue()));
                 }
             }
         }
-        return local;
+        return localHeaders;
     }
 
     /**

@@ -12,21 +12,21 @@ import java.util.Set;
  * @param formerNames the names that this device had when other devices joined it. They differ from {@code name} after a
  *     rename
  * @param permits the microservices that each device may send to
- * @param file this device's services.yml
- * @param worker whether a master manages this device
- * @param delay postpones refusals while a change is being rolled out
+ * @param servicesFile this device's services.yml
+ * @param isWorker whether a master manages this device
+ * @param refusalDelay postpones refusals while a change is being rolled out
  */
 public record LocalDevice(
-        String name, Set<String> formerNames, Permits permits, ServicesFile file, boolean worker, RefusalDelay delay) {
+        String name, Set<String> formerNames, Permits permits, ServicesFile servicesFile, boolean isWorker, RefusalDelay refusalDelay) {
 
     /** Creates a configuration that accepts all senders. */
-    public LocalDevice(String name, ServicesFile file) {
-        this(name, Set.of(), Permits.ANY, file, false, RefusalDelay.NONE);
+    public LocalDevice(String name, ServicesFile servicesFile) {
+        this(name, Set.of(), Permits.ALLOW_ALL, servicesFile, false, RefusalDelay.NONE);
     }
 
     /** Returns a copy without permission checks, for senders that cannot be authenticated. */
     LocalDevice unrestricted() {
-        return new LocalDevice(name, formerNames, Permits.ANY, file, false, RefusalDelay.NONE);
+        return new LocalDevice(name, formerNames, Permits.ALLOW_ALL, servicesFile, false, RefusalDelay.NONE);
     }
 
     /**
@@ -34,31 +34,31 @@ public record LocalDevice(
      * such an error, the kanban stay queued on the sender, because a wrong address must not move them all to the
      * dead-letter queue.
      */
-    String nameError(String device) {
-        return device.equals(name) || formerNames.contains(device)
+    String checkOwnName(String addressedName) {
+        return addressedName.equals(name) || formerNames.contains(addressedName)
                 ? ""
-                : "the device that answers for '" + device + "' is called '" + name + "'; correct addr or aionPort of '"
-                        + device + "' in devices here, or deviceName there";
+                : "the device that answers for '" + addressedName + "' is called '" + name + "'; correct addr or aionPort of '"
+                        + addressedName + "' in devices here, or deviceName there";
     }
 
     /**
      * Returns an error message if an unauthenticated peer claims the name of a joined device, and otherwise an empty
      * string. Without this check, anyone could receive the kanban of a device that is offline.
      */
-    String impersonationError(String device) {
-        return permits.devices().containsKey(device)
-                ? "device '" + device + "' has joined '" + name
+    String checkImpersonation(String claimedName) {
+        return permits.allowedByDevice().containsKey(claimedName)
+                ? "device '" + claimedName + "' has joined '" + name
                         + "', so its connections have to be encrypted. If it was set up"
-                        + " anew, run 'aionctl device remove " + device + "' there, and join it again"
+                        + " anew, run 'aionctl device remove " + claimedName + "' there, and join it again"
                 : "";
     }
 
     /**
      * Routes an incoming kanban.
      *
-     * @param from the local name of the sending device
+     * @param senderName the local name of the sending device
      */
-    IncomingRoute route(String from, IncomingRoute.Address address) {
-        return IncomingRoute.of(file, name, address, from, permits);
+    IncomingRoute route(String senderName, IncomingRoute.Address address) {
+        return IncomingRoute.of(servicesFile, name, address, senderName, permits);
     }
 }

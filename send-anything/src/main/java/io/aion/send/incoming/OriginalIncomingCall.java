@@ -21,7 +21,7 @@ import io.aion.send.files.OriginalFileReceiver;
 import io.aion.send.incoming.QueuePublisher.Outcome;
 import io.aion.send.plan.IncomingRoute;
 import io.aion.send.protocol.Frame;
-import io.aion.send.protocol.MessageProperties;
+import io.aion.send.protocol.MessagePropertiesCodec;
 import io.aion.send.protocol.ProtocolViolationException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -46,31 +46,31 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
      * After a refusal, the remaining messages are discarded and the response is held back, because the sender reads it
      * only at the end of its stream. Once this many bytes have been discarded, the response is sent anyway.
      */
-    private static final long MAX_SKIPPED_BYTES = 64L << 20;
+    private static final long MAX_DISCARDED_BYTES = 64L << 20;
 
     private final ReceiverContext context;
-    private final String remote;
-    private final ServerCallStreamObserver<UploadStatus> response;
+    private final String remoteHost;
+    private final ServerCallStreamObserver<UploadStatus> responseObserver;
     private final Runnable onEnd;
-    private final String id;
-    private final AtomicBoolean answered = new AtomicBoolean();
+    private final String kanbanId;
+    private final AtomicBoolean hasResponded = new AtomicBoolean();
 
     private @Nullable CallState state;
     /** Whether the last message has arrived. */
-    private volatile boolean complete;
+    private volatile boolean isStreamComplete;
 
     /** The reason why the kanban is refused; empty if it is not. */
-    private volatile String refusal = "";
-    private long skippedBytes;
+    private volatile String refusalReason = "";
+    private long discardedBytes;
 
     /**
      * The state that the first message establishes.
      *
-     * @param device the name of this device, to which the kanban is addressed
+     * @param localDeviceName the name of this device, to which the kanban is addressed
      * @param transfer the progress that users see
      */
     private record CallState(
-            String device,
+            String localDeviceName,
             SendKanban message,
             Kanban kanban,
             OriginalFileReceiver files,
@@ -79,33 +79,33 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
     /**
      * Creates the handler for a new call.
      *
-     * @param remote the sending host
+     * @param remoteHost the sending host
      * @param onEnd runs when the call ends, with or without a response
      */
     OriginalIncomingCall(
-            ReceiverContext context, String remote, ServerCallStreamObserver<UploadStatus> response, Runnable onEnd) {
+            ReceiverContext context, String remoteHost, ServerCallStreamObserver<UploadStatus> responseObserver, Runnable onEnd) {
         this.context = context;
-        this.remote = remote;
-        this.response = response;
+        this.remoteHost = remoteHost;
+        this.responseObserver = responseObserver;
         this.onEnd = onEnd;
-        id = KanbanId.newFlowId(context.clock());
+        kanbanId = KanbanId.newFlowId(context.clock());
     }
 
     @Override
     public void onNext(SendContext message) {
-        if (complete) {
+        if (isStreamComplete) {
             return;
         }
-        if (!refusal.isEmpty()) {
-            skippedBytes += message.getSerializedSize();
-            if (skippedBytes > MAX_SKIPPED_BYTES) {
-                respond(UploadStatusCode.Failed, refusal);
+        if (!refusalReason.isEmpty()) {
+            discardedBytes += message.getSerializedSize();
+            if (discardedBytes > MAX_DISCARDED_BYTES) {
+                respond(UploadStatusCode.Failed, refusalReason);
             }
             return;
         }
         try {
             dispatch(message);
-            if (state != null && !complete) {
+            if (state != null && !isStreamComplete) {
                 state.transfer().recordBytes(message.getSerializedSize(), state.files());
             }
         } catch (IOException | InvalidKanbanException e) {
@@ -123,13 +123,13 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
     private void dispatch(SendContext message) throws IOException {
         switch (message.getCode()) {
             case SendingKanban -> begin(unpack(message, SendKanban.class));
-            case SendingFile_Info -> files().begin(unpack(message, FileInfo.class));
-            case SendingFile_CONT -> files().append(unpack(message, Chunk.class));
-            case SendingFile_EOF -> files().end(unpack(message, FileInfo.class));
+            case SendingFile_Info -> fileReceiver().begin(unpack(message, FileInfo.class));
+            case SendingFile_CONT -> fileReceiver().append(unpack(message, Chunk.class));
+            case SendingFile_EOF -> fileReceiver().end(unpack(message, FileInfo.class));
             case SendingFile_FAILED ->
                 throw new ProtocolViolationException("the sending device has given up a file of it");
-            case SendingDirInfo -> files().begin(unpack(message, DirInfo.class));
-            case EndOfSendingDir -> files().endFolder();
+            case SendingDirInfo -> fileReceiver().begin(unpack(message, DirInfo.class));
+            case EndOfSendingDir -> fileReceiver().endFolder();
             case EOS -> finish();
             case EndOfSendingFile, SendingStatus -> LOG.trace("nothing to do for {}", message.getCode());
             case UNRECOGNIZED ->
@@ -141,11 +141,11 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
         return message.getContext().unpack(type);
     }
 
-    private OriginalFileReceiver files() throws ProtocolViolationException {
-        return state().files();
+    private OriginalFileReceiver fileReceiver() throws ProtocolViolationException {
+        return requireState().files();
     }
 
-    private CallState state() throws ProtocolViolationException {
+    private CallState requireState() throws ProtocolViolationException {
         if (state == null) {
             throw new ProtocolViolationException("files came without a kanban");
         }
@@ -159,32 +159,32 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
         if (message.getNextService().isEmpty()) {
             throw new ProtocolViolationException("the kanban names no next microservice");
         }
-        LocalDevice local = context.local()
+        LocalDevice local = context.localDevice()
                 .get()
                 .orElseThrow(() -> new ProtocolViolationException("there is no valid services.yml yet"));
         Kanban kanban = KanbanCodec.fromProto(message.getAfterKanban());
-        String owner = switch (IncomingRoute.of(local.file(), local.name(), address(message, kanban))) {
+        String owner = switch (IncomingRoute.of(local.servicesFile(), local.name(), targetAddress(message, kanban))) {
             case IncomingRoute.Refused refused -> throw new ProtocolViolationException(refused.reason());
-            case IncomingRoute.Direct direct -> direct.owner();
-            case IncomingRoute.Finished finished -> finished.owner();
+            case IncomingRoute.Direct direct -> direct.folderName();
+            case IncomingRoute.AsOutput finished -> finished.folderName();
         };
         state = new CallState(
                 local.name(),
                 message,
                 kanban,
-                new OriginalFileReceiver(context.fileStore(), owner, id),
-                OriginalIncomingTransfer.of(context, local, remote, id, message));
+                new OriginalFileReceiver(context.fileStore(), owner, kanbanId),
+                OriginalIncomingTransfer.of(context, local, remoteHost, kanbanId, message));
     }
 
-    private static IncomingRoute.Address address(SendKanban message, Kanban kanban) {
+    private static IncomingRoute.Address targetAddress(SendKanban message, Kanban kanban) {
         return new IncomingRoute.Address(
                 // False means that the target is named explicitly, instead of being chosen by the connection key.
                 message.getNextService(), message.getNextNumber(), false, kanban.routingConnectionKey());
     }
 
     private void finish() throws IOException {
-        CallState call = state();
-        complete = true;
+        CallState call = requireState();
+        isStreamComplete = true;
         call.files().finish(failure -> {
             try {
                 if (failure != null) {
@@ -194,7 +194,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
                 publish(call);
             } catch (IOException | InvalidKanbanException e) {
                 refuse(IncomingTransfers.describe(e));
-                respond(UploadStatusCode.Failed, refusal);
+                respond(UploadStatusCode.Failed, refusalReason);
             }
         });
     }
@@ -210,7 +210,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
             kanban = kanban.withFiles(
                     call.files().targetPath().toString(), call.files().fileList());
         }
-        Trail trail = Trail.first(id, "", 0, Micros.now(context.clock()));
+        Trail trail = Trail.first(kanbanId, "", 0, Micros.now(context.clock()));
         SendKanban message = call.message();
         Frame.KanbanMessage frame = new Frame.KanbanMessage(
                 0,
@@ -219,17 +219,17 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
                 message.getNextNumber(),
                 false,
                 kanban.routingConnectionKey(),
-                MessageProperties.pack(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE)),
+                MessagePropertiesCodec.pack(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE)),
                 KanbanCodec.toJson(kanban, KanbanLimits.GRPC),
                 false,
                 "");
-        context.publishers().enqueueOriginal(remote, call.device(), frame, outcome -> onOutcome(call, outcome));
+        context.publishers().enqueueOriginal(remoteHost, call.localDeviceName(), frame, outcome -> onOutcome(call, outcome));
     }
 
     private void onOutcome(CallState call, Outcome outcome) {
         switch (outcome) {
-            case Outcome.Taken _ -> {
-                context.taken().run();
+            case Outcome.Confirmed _ -> {
+                context.onConfirmed().run();
                 respond(UploadStatusCode.OK, "");
             }
             case Outcome.Refused(String reason) -> {
@@ -245,9 +245,9 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
 
     /** Records the refusal and deletes the received files. It does not send the response. */
     private void refuse(String reason) {
-        refusal = reason;
-        KanbanLogLine.withIds(LOG.atWarn(), id, id)
-                .log("a kanban of {}, a device with the original AION, is refused: {}", remote, reason);
+        refusalReason = reason;
+        KanbanLogLine.withIds(LOG.atWarn(), kanbanId, kanbanId)
+                .log("a kanban of {}, a device with the original AION, is refused: {}", remoteHost, reason);
         if (state != null) {
             discard(state.files());
         }
@@ -264,37 +264,37 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
 
     /** Sends the response at most once, because a call can end in several ways concurrently. */
     private void respond(UploadStatusCode code, String message) {
-        if (answered.compareAndSet(false, true)) {
+        if (hasResponded.compareAndSet(false, true)) {
             end();
             try {
-                response.onNext(UploadStatus.newBuilder()
+                responseObserver.onNext(UploadStatus.newBuilder()
                         .setStatusCode(code)
                         .setMessage(message)
                         .build());
-                response.onCompleted();
+                responseObserver.onCompleted();
             } catch (IllegalStateException | StatusRuntimeException e) {
-                LOG.debug("{} is gone: {}", remote, e.toString());
+                LOG.debug("{} is gone: {}", remoteHost, e.toString());
             }
         }
     }
 
     @Override
     public void onCompleted() {
-        if (refusal.isEmpty() && !complete) {
+        if (refusalReason.isEmpty() && !isStreamComplete) {
             refuse("the stream ended before its last message");
         }
-        if (!refusal.isEmpty()) {
-            respond(UploadStatusCode.Failed, refusal);
+        if (!refusalReason.isEmpty()) {
+            respond(UploadStatusCode.Failed, refusalReason);
         }
     }
 
     /** Handles a lost sender. A kanban that arrived completely is still delivered. */
     @Override
     public void onError(Throwable cause) {
-        if (!complete && refusal.isEmpty()) {
+        if (!isStreamComplete && refusalReason.isEmpty()) {
             refuse("the connection broke off");
         }
-        if (!complete && answered.compareAndSet(false, true)) {
+        if (!isStreamComplete && hasResponded.compareAndSet(false, true)) {
             end();
         }
     }

@@ -2,7 +2,7 @@ package io.aion.send.incoming;
 
 import io.aion.kanbanpb.devices.SendKanban;
 import io.aion.send.files.OriginalFileReceiver;
-import io.aion.send.transfer.Traffic;
+import io.aion.send.transfer.DeviceTraffic;
 import io.aion.send.transfer.Transfer;
 import io.aion.services.Device;
 
@@ -11,41 +11,41 @@ import io.aion.services.Device;
  *
  * @param traffic the statistics for that device
  */
-record OriginalIncomingTransfer(Traffic traffic, Transfer transfer) {
+record OriginalIncomingTransfer(DeviceTraffic traffic, Transfer transfer) {
 
     /**
      * Creates the progress report. It looks up the sender's name by its address, because aion-core sends no name. If
      * services.yml has no such device, the address serves as the name.
      */
     static OriginalIncomingTransfer of(
-            ReceiverContext context, LocalDevice local, String remote, String id, SendKanban message) {
-        String from = local.file().devices().values().stream()
-                .filter(device -> device.addr().equals(remote))
+            ReceiverContext context, LocalDevice localDevice, String remoteHost, String kanbanId, SendKanban message) {
+        String senderName = localDevice.servicesFile().devices().values().stream()
+                .filter(device -> device.addr().equals(remoteHost))
                 .map(Device::name)
                 .findFirst()
-                .orElse(remote);
+                .orElse(remoteHost);
         // The kanban starts a new flow, so its ID is also the flow's ID. False marks the transfer as incoming.
         Transfer.Identity identity = new Transfer.Identity(
-                id,
-                id,
+                kanbanId,
+                kanbanId,
                 message.getNextService(),
                 message.getNextNumber(),
                 false,
                 context.clock().instant());
-        return new OriginalIncomingTransfer(context.transfers().traffic(from), new Transfer(identity));
+        return new OriginalIncomingTransfer(context.transfers().traffic(senderName), new Transfer(identity));
     }
 
     /** Records received bytes. */
-    void recordBytes(int bytes, OriginalFileReceiver files) {
-        traffic.received(bytes);
-        if (files.files() > 0) {
-            transfer.setSize(files.files(), files.bytes());
-            transfer.transferred(files.receivedBytes());
-            traffic.begin(transfer);
+    void recordBytes(int byteCount, OriginalFileReceiver files) {
+        traffic.receivedBytes(byteCount);
+        if (files.fileCount() > 0) {
+            transfer.setSize(files.fileCount(), files.announcedBytes());
+            transfer.transferredBytes(files.receivedBytes());
+            traffic.add(transfer);
         }
     }
 
     void end() {
-        traffic.end(transfer);
+        traffic.remove(transfer);
     }
 }

@@ -4,7 +4,7 @@ import com.google.protobuf.Empty;
 import io.aion.kanbanpb.devices.SendAnythingGrpc;
 import io.aion.kanbanpb.devices.SendContext;
 import io.aion.kanbanpb.devices.UploadStatus;
-import io.aion.send.plan.PlainText;
+import io.aion.send.plan.PlainTextPolicy;
 import io.aion.send.protocol.OriginalProtocol;
 import io.grpc.Context;
 import io.grpc.Grpc;
@@ -35,7 +35,7 @@ public final class OriginalListener implements AutoCloseable {
     /** The maximum number of concurrent calls; further calls wait. Each may hold a 4 MiB kanban in memory. */
     private static final int MAX_CALLS = 16;
     /** How often a waiting call checks whether its client has disconnected. */
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration DISCONNECT_CHECK_INTERVAL = Duration.ofSeconds(1);
     /** The minimum interval between a client's keep-alive pings. aion-core pings every 10 s. */
     private static final Duration MIN_PING_INTERVAL = Duration.ofSeconds(1);
     /** Loggers to silence. They print a stack trace whenever a client disconnects or speaks another protocol. */
@@ -62,13 +62,13 @@ public final class OriginalListener implements AutoCloseable {
         binder = new PortBinder(
                 new PortBinder.Endpoint(
                         "devices with the original AION", address, port, "aion.send-anything.original.port"),
-                settings.longestPause());
+                settings.maxBackoff());
     }
 
     /** Starts listening in the background. If the port is in use, it keeps retrying. */
     public void start() {
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
-        binder.open(address -> PlainText.refusalToListen(address, settings.plainText()), this::listen);
+        binder.open(address -> PlainTextPolicy.refusalToListen(address, settings.allowsPlainText()), this::listen);
     }
 
     /** Returns the actual port, or 0 while not listening. */
@@ -78,8 +78,8 @@ public final class OriginalListener implements AutoCloseable {
     }
 
     /** Returns why the port is not open, or an empty string if it is. */
-    public String fault() {
-        return binder.fault();
+    public String portError() {
+        return binder.error();
     }
 
     private void listen(InetSocketAddress address) throws IOException {
@@ -89,21 +89,21 @@ public final class OriginalListener implements AutoCloseable {
                         .build())
                 .addService(ServerServiceDefinition.builder("aion.Device")
                         .addMethod(
-                                OriginalProtocol.NOT_ORIGINAL,
+                                OriginalProtocol.NATIVE_PROTOCOL_PROBE,
                                 ServerCalls.asyncUnaryCall(OriginalListener::answerProbe))
                         .build())
                 .executor(Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("original-", 0).factory()))
-                .maxInboundMessageSize(OriginalProtocol.MAX_MESSAGE)
+                .maxInboundMessageSize(OriginalProtocol.MAX_MESSAGE_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS)
                 .permitKeepAliveTime(MIN_PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .keepAliveTime(settings.silence().toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(settings.silence().toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTime(settings.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(settings.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .build()
                 .start();
         server = running;
-        binder.opened(running.getPort());
+        binder.markOpened(running.getPort());
         if (binder.isClosed()) {
             running.shutdownNow();
         }
@@ -113,23 +113,23 @@ public final class OriginalListener implements AutoCloseable {
      * Answers the probe by which a sender detects aion-core. aion-core lacks this method, so an answer tells the sender
      * that this device does not run aion-core.
      */
-    private static void answerProbe(Empty request, StreamObserver<Empty> answer) {
-        answer.onNext(request);
-        answer.onCompleted();
+    private static void answerProbe(Empty request, StreamObserver<Empty> responseObserver) {
+        responseObserver.onNext(request);
+        responseObserver.onCompleted();
     }
 
     private ServerCall.Listener<SendContext> startCall(ServerCall<SendContext, UploadStatus> call, Metadata headers) {
-        Object from = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        String remote = from instanceof InetSocketAddress host ? host.getHostString() : String.valueOf(from);
+        Object remoteAddress = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        String remoteHost = remoteAddress instanceof InetSocketAddress host ? host.getHostString() : String.valueOf(remoteAddress);
         // Waiting here holds the sender back, because gRPC reads the call's messages only after this method returns.
-        if (!acquireCall(remote)) {
+        if (!acquireCallSlot(remoteHost)) {
             return new ServerCall.Listener<>() {};
         }
-        return ServerCalls.<SendContext, UploadStatus>asyncClientStreamingCall(answer -> new OriginalIncomingCall(
+        return ServerCalls.<SendContext, UploadStatus>asyncClientStreamingCall(responseObserver -> new OriginalIncomingCall(
                         context,
-                        remote,
-                        (ServerCallStreamObserver<UploadStatus>) answer,
-                        () -> callBudget.release(remote, 1)))
+                        remoteHost,
+                        (ServerCallStreamObserver<UploadStatus>) responseObserver,
+                        () -> callBudget.release(remoteHost, 1)))
                 .startCall(call, headers);
     }
 
@@ -138,9 +138,9 @@ public final class OriginalListener implements AutoCloseable {
      *
      * @return false if the client has disconnected
      */
-    private boolean acquireCall(String remote) {
+    private boolean acquireCallSlot(String remoteHost) {
         try {
-            while (!callBudget.acquire(remote, 1, CHECK_INTERVAL)) {
+            while (!callBudget.acquire(remoteHost, 1, DISCONNECT_CHECK_INTERVAL)) {
                 if (Context.current().isCancelled()) {
                     return false;
                 }

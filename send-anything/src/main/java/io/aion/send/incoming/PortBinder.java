@@ -18,37 +18,37 @@ import org.slf4j.event.Level;
 final class PortBinder {
 
     private static final Logger LOG = LoggerFactory.getLogger(PortBinder.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
 
     /**
      * The address to bind.
      *
-     * @param senders describes the clients, for log messages
+     * @param clientDescription describes the clients, for log messages
      * @param port port to listen on; 0 chooses a free one
-     * @param property the property that sets the port
+     * @param portProperty the property that sets the port
      */
-    record Endpoint(String senders, String address, int port, String property) {}
+    record Endpoint(String clientDescription, String address, int port, String portProperty) {}
 
     /** The server that listens on the port. */
     interface PortServer {
 
-        /** Binds the address and then calls {@link #opened}. May return immediately, or block while it listens. */
+        /** Binds the address and then calls {@link #markOpened}. May return immediately, or block while it listens. */
         void listen(InetSocketAddress address) throws IOException;
     }
 
     private final Endpoint endpoint;
     private final Backoff backoff;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile String fault = "not started yet";
+    private volatile String error = "not started yet";
 
-    PortBinder(Endpoint endpoint, Duration maxPause) {
+    PortBinder(Endpoint endpoint, Duration maxBackoff) {
         this.endpoint = endpoint;
-        backoff = new Backoff(FIRST_PAUSE, maxPause, 2);
+        backoff = new Backoff(INITIAL_BACKOFF, maxBackoff, 2);
     }
 
     /** Returns why the port is not open, or an empty string if it is. */
-    String fault() {
-        return fault;
+    String error() {
+        return error;
     }
 
     boolean isClosed() {
@@ -58,12 +58,12 @@ final class PortBinder {
     /**
      * Opens the port in the background.
      *
-     * @param policy returns the reason why listening on an address is forbidden, or an empty string if it is allowed
+     * @param addressPolicy returns the reason why listening on an address is forbidden, or an empty string if it is allowed
      */
-    void open(Function<InetAddress, String> policy, PortServer portServer) {
+    void open(Function<InetAddress, String> addressPolicy, PortServer portServer) {
         Thread.ofVirtual().name("port-" + endpoint.port()).start(() -> {
             try {
-                while (!isClosed() && !tryBind(policy, portServer)) {
+                while (!isClosed() && !tryBind(addressPolicy, portServer)) {
                     closed.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
                 }
             } catch (InterruptedException e) {
@@ -73,36 +73,36 @@ final class PortBinder {
     }
 
     /** Makes one attempt, and returns whether it succeeded. */
-    private boolean tryBind(Function<InetAddress, String> policy, PortServer portServer) {
+    private boolean tryBind(Function<InetAddress, String> addressPolicy, PortServer portServer) {
         try {
             InetAddress address = InetAddress.getByName(endpoint.address());
-            String refusal = policy.apply(address);
+            String refusal = addressPolicy.apply(address);
             if (refusal.isEmpty()) {
                 portServer.listen(new InetSocketAddress(address, endpoint.port()));
                 return true;
             }
-            report(Level.INFO, refusal);
+            reportError(Level.INFO, refusal);
         } catch (IOException e) {
-            report(
+            reportError(
                     Level.WARN,
                     "can't listen on " + endpoint.address() + ":" + endpoint.port() + " (" + e.getMessage()
-                            + "); free it, or set " + endpoint.property());
+                            + "); free it, or set " + endpoint.portProperty());
         }
         return false;
     }
 
-    private void report(Level level, String reason) {
-        if (!isClosed() && !reason.equals(fault)) {
-            LOG.atLevel(level).log("no kanban of {} are taken: {}", endpoint.senders(), reason);
+    private void reportError(Level level, String reason) {
+        if (!isClosed() && !reason.equals(error)) {
+            LOG.atLevel(level).log("no kanban of {} are taken: {}", endpoint.clientDescription(), reason);
         }
-        fault = reason;
+        error = reason;
     }
 
     /** Records that the server is listening on the given port. */
-    void opened(int port) {
-        fault = "";
+    void markOpened(int port) {
+        error = "";
         backoff.reset();
-        LOG.info("{} send kanban to {}:{}", endpoint.senders(), endpoint.address(), port);
+        LOG.info("{} send kanban to {}:{}", endpoint.clientDescription(), endpoint.address(), port);
     }
 
     /** Stops retrying. */

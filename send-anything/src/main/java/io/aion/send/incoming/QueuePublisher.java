@@ -8,7 +8,7 @@ import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.send.plan.IncomingRoute;
 import io.aion.send.protocol.Frame;
-import io.aion.send.protocol.MessageProperties;
+import io.aion.send.protocol.MessagePropertiesCodec;
 import io.aion.services.Microservice;
 import io.aion.topology.Names;
 import java.time.Clock;
@@ -44,9 +44,9 @@ final class QueuePublisher implements AutoCloseable {
         /**
          * RabbitMQ has confirmed the kanban.
          *
-         * @param first false if the kanban was a duplicate
+         * @param isNew false if the kanban was a duplicate
          */
-        record Taken(boolean first) implements Outcome {}
+        record Confirmed(boolean isNew) implements Outcome {}
 
         /**
          * The kanban is permanently refused.
@@ -62,32 +62,32 @@ final class QueuePublisher implements AutoCloseable {
     /**
      * A kanban that waits to be published.
      *
-     * @param device the name by which the sender knows this device
-     * @param gone whether the kanban's connection has closed
-     * @param sender receives the outcome
+     * @param addressedName the name by which the sender knows this device
+     * @param isDisconnected whether the kanban's connection has closed
+     * @param onOutcome receives the outcome
      */
     private record PendingKanban(
-            String device, Frame.KanbanMessage message, BooleanSupplier gone, Consumer<Outcome> sender) {}
+            String addressedName, Frame.KanbanMessage message, BooleanSupplier isDisconnected, Consumer<Outcome> onOutcome) {}
 
     /** The polling interval while a kanban waits for an expected update of services.yml. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    private final String device;
+    private final String senderName;
     private final KanbanLocalizer localizer;
-    private final Supplier<Optional<LocalDevice>> local;
-    private final KanbanSender rabbit;
-    private final KanbanSender log;
-    private final int maxRecent;
+    private final Supplier<Optional<LocalDevice>> localDevice;
+    private final KanbanSender targetSender;
+    private final KanbanSender logSender;
+    private final int maxRecentIds;
     private final Clock clock;
-    private final BlockingQueue<PendingKanban> waiting = new LinkedBlockingQueue<>();
+    private final BlockingQueue<PendingKanban> backlog = new LinkedBlockingQueue<>();
     /** The results of recent kanban, by ID. Accessed only on the publisher's thread. */
-    private final SequencedMap<String, CompletableFuture<@Nullable Void>> recent = new LinkedHashMap<>();
+    private final SequencedMap<String, CompletableFuture<@Nullable Void>> recentResults = new LinkedHashMap<>();
 
     /** The microservices whose queue has accepted a kanban. Accessed only on the publisher's thread. */
     private final Set<String> confirmedTargets = new HashSet<>();
 
     /** The number of kanban without an outcome. */
-    private final AtomicInteger pending = new AtomicInteger();
+    private final AtomicInteger pendingCount = new AtomicInteger();
 
     private final Thread thread;
     private volatile boolean closed;
@@ -95,41 +95,41 @@ final class QueuePublisher implements AutoCloseable {
     /**
      * Starts a publisher.
      *
-     * @param device the sending device
+     * @param senderName the sending device
      * @param localizer rewrites paths and timestamps
-     * @param rabbit publishes to the target queues. It is not shared, so that a full queue blocks no other publisher
-     * @param log publishes copies to the kanban log, and is shared by all publishers
-     * @param maxRecent the number of IDs to remember
+     * @param targetSender publishes to the target queues. It is not shared, so that a full queue blocks no other publisher
+     * @param logSender publishes copies to the kanban log, and is shared by all publishers
+     * @param maxRecentIds the number of IDs to remember
      */
     QueuePublisher(
-            String device,
+            String senderName,
             String queue,
             KanbanLocalizer localizer,
-            Supplier<Optional<LocalDevice>> local,
-            KanbanSender rabbit,
-            KanbanSender log,
-            int maxRecent,
+            Supplier<Optional<LocalDevice>> localDevice,
+            KanbanSender targetSender,
+            KanbanSender logSender,
+            int maxRecentIds,
             Clock clock) {
-        this.device = device;
+        this.senderName = senderName;
         this.localizer = localizer;
-        this.local = local;
-        this.rabbit = rabbit;
-        this.log = log;
+        this.localDevice = localDevice;
+        this.targetSender = targetSender;
+        this.logSender = logSender;
         this.clock = clock;
-        this.maxRecent = maxRecent;
-        thread = Thread.ofVirtual().name("publisher-" + device + "-" + queue).start(this::run);
+        this.maxRecentIds = maxRecentIds;
+        thread = Thread.ofVirtual().name("publisher-" + senderName + "-" + queue).start(this::run);
     }
 
     /**
      * Queues a kanban for publishing.
      *
-     * @param device the name by which the sending device knows this one
-     * @param gone tells whether the kanban's connection has closed
-     * @param sender receives the outcome once, on a thread that it must not block
+     * @param addressedName the name by which the sending device knows this one
+     * @param isDisconnected tells whether the kanban's connection has closed
+     * @param onOutcome receives the outcome once, on a thread that it must not block
      */
-    void enqueue(String device, Frame.KanbanMessage message, BooleanSupplier gone, Consumer<Outcome> sender) {
-        pending.incrementAndGet();
-        waiting.add(new PendingKanban(device, message, gone, sender));
+    void enqueue(String addressedName, Frame.KanbanMessage message, BooleanSupplier isDisconnected, Consumer<Outcome> onOutcome) {
+        pendingCount.incrementAndGet();
+        backlog.add(new PendingKanban(addressedName, message, isDisconnected, onOutcome));
     }
 
     /**
@@ -137,31 +137,31 @@ final class QueuePublisher implements AutoCloseable {
      * queue.
      */
     void dropDisconnected() {
-        for (PendingKanban next : waiting) {
-            if (next.gone().getAsBoolean() && waiting.remove(next)) {
-                drop(next);
+        for (PendingKanban kanban : backlog) {
+            if (kanban.isDisconnected().getAsBoolean() && backlog.remove(kanban)) {
+                drop(kanban);
             }
         }
     }
 
-    private void drop(PendingKanban next) {
-        answer(next, CompletableFuture.failedFuture(new IllegalStateException("its connection has ended")), true);
+    private void drop(PendingKanban kanban) {
+        answerWhenDone(kanban, CompletableFuture.failedFuture(new IllegalStateException("its connection has ended")), true);
     }
 
     /** Returns whether every queued kanban has its outcome. */
     boolean isIdle() {
-        return pending.get() == 0;
+        return pendingCount.get() == 0;
     }
 
     /** Returns how often RabbitMQ has rejected (nacked) a kanban, which a full queue does. */
-    long nacked() {
-        return rabbit.stats().nacked();
+    long nackCount() {
+        return targetSender.stats().nacked();
     }
 
     private void run() {
         try {
             while (!closed) {
-                handle(waiting.take());
+                handle(backlog.take());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -172,26 +172,26 @@ final class QueuePublisher implements AutoCloseable {
      * Publishes a kanban unless it is a duplicate. If {@link #publish} throws an {@link IllegalStateException}, the
      * failure is temporary, and the sender resends the kanban. Any other exception refuses the kanban.
      */
-    private void handle(PendingKanban next) throws InterruptedException {
-        if (next.gone().getAsBoolean()) {
+    private void handle(PendingKanban kanban) throws InterruptedException {
+        if (kanban.isDisconnected().getAsBoolean()) {
             // Publishing this kanban could overtake an earlier one that was dropped. The sender resends both, in order.
-            drop(next);
+            drop(kanban);
             return;
         }
-        Frame.KanbanMessage message = next.message();
-        AMQP.BasicProperties properties = MessageProperties.unpack(message.properties());
+        Frame.KanbanMessage message = kanban.message();
+        AMQP.BasicProperties properties = MessagePropertiesCodec.unpack(message.properties());
         String id = properties.getMessageId() == null ? "" : properties.getMessageId();
-        CompletableFuture<@Nullable Void> earlier = recent.get(id);
-        if (earlier != null && !earlier.isCompletedExceptionally()) {
+        CompletableFuture<@Nullable Void> earlierResult = recentResults.get(id);
+        if (earlierResult != null && !earlierResult.isCompletedExceptionally()) {
             // The kanban is a duplicate, so it is not new (false), and gets the result of its first copy.
-            answer(next, earlier, false);
+            answerWhenDone(kanban, earlierResult, false);
             return;
         }
         CompletableFuture<@Nullable Void> outcome;
         try {
-            outcome = publish(next, properties);
+            outcome = publish(kanban, properties);
         } catch (IllegalStateException e) {
-            answer(next, CompletableFuture.failedFuture(e), true);
+            answerWhenDone(kanban, CompletableFuture.failedFuture(e), true);
             return;
         } catch (KanbanRefused e) {
             outcome = CompletableFuture.failedFuture(e);
@@ -200,16 +200,16 @@ final class QueuePublisher implements AutoCloseable {
                     new KanbanRefused("RabbitMQ there can't take it: " + e.getMessage()));
         }
         if (!id.isEmpty()) {
-            recent.put(id, outcome);
+            recentResults.put(id, outcome);
         }
-        if (recent.size() > maxRecent) {
-            recent.pollFirstEntry();
+        if (recentResults.size() > maxRecentIds) {
+            recentResults.pollFirstEntry();
         }
-        answer(next, outcome, true);
+        answerWhenDone(kanban, outcome, true);
         // Confirms are normally not awaited. To keep the order, wait in three cases. (1) The kanban is routed by key,
         // so its target is unknown here. (2) It is the first kanban for its target, and a new exchange briefly has no
         // binding. (3) The target demands strict order.
-        if (message.byKey() || !confirmedTargets.contains(message.service()) || isStrict(message.service())) {
+        if (message.byKey() || !confirmedTargets.contains(message.service()) || requiresStrictOrder(message.service())) {
             await(outcome);
             if (!outcome.isCompletedExceptionally()) {
                 confirmedTargets.add(message.service());
@@ -217,9 +217,9 @@ final class QueuePublisher implements AutoCloseable {
         }
     }
 
-    private boolean isStrict(String service) {
-        return local.get()
-                .map(config -> config.file().microservices().get(service))
+    private boolean requiresStrictOrder(String service) {
+        return localDevice.get()
+                .map(config -> config.servicesFile().microservices().get(service))
                 .filter(target -> target.order() == Microservice.Order.STRICT)
                 .isPresent();
     }
@@ -232,9 +232,9 @@ final class QueuePublisher implements AutoCloseable {
         }
     }
 
-    private LocalDevice localDevice(PendingKanban kanban) {
-        return local.get()
-                .filter(config -> config.nameError(kanban.device()).isEmpty())
+    private LocalDevice requireLocalDevice(PendingKanban kanban) {
+        return localDevice.get()
+                .filter(config -> config.checkOwnName(kanban.addressedName()).isEmpty())
                 .orElseThrow(() -> new IllegalStateException("this device has another name now"));
     }
 
@@ -247,37 +247,37 @@ final class QueuePublisher implements AutoCloseable {
         Frame.KanbanMessage message = kanban.message();
         IncomingRoute.Address address = new IncomingRoute.Address(
                 message.service(), message.number(), message.byKey(), message.connectionKey());
-        LocalDevice config = localDevice(kanban);
-        IncomingRoute route = config.route(device, address);
+        LocalDevice config = requireLocalDevice(kanban);
+        IncomingRoute route = config.route(senderName, address);
         // A refusal may be postponed, because a services.yml that adds the target may be about to arrive.
-        while (route instanceof IncomingRoute.Refused && config.delay().shouldWait(device, message.service())) {
+        while (route instanceof IncomingRoute.Refused && config.refusalDelay().shouldWait(senderName, message.service())) {
             Thread.sleep(POLL_INTERVAL);
-            if (kanban.gone().getAsBoolean()) {
+            if (kanban.isDisconnected().getAsBoolean()) {
                 throw new IllegalStateException("its connection has ended");
             }
-            config = localDevice(kanban);
-            route = config.route(device, address);
+            config = requireLocalDevice(kanban);
+            route = config.route(senderName, address);
         }
         return switch (route) {
             case IncomingRoute.Refused refused -> CompletableFuture.failedFuture(new KanbanRefused(refused.reason()));
-            case IncomingRoute.Finished finished ->
-                rabbit.forward(
+            case IncomingRoute.AsOutput finished ->
+                targetSender.forward(
                         finished.target(),
                         withLocalTimes(properties),
-                        localizer.body(this.device, message, properties, finished.owner()));
+                        localizer.localizeBody(this.senderName, message, properties, finished.folderName()));
             case IncomingRoute.Direct direct -> {
                 // If several worker devices receive the same kanban, each gives its copy a new ID.
-                boolean copy = config.worker() && MessageProperties.isCopy(message.properties());
-                AMQP.BasicProperties sent =
-                        withLocalTimes(copy ? KanbanLocalizer.withOwnId(properties, config.name()) : properties);
-                byte[] body = localizer.body(this.device, message, properties, direct.owner());
+                boolean needsOwnId = config.isWorker() && MessagePropertiesCodec.isCopy(message.properties());
+                AMQP.BasicProperties outgoingProperties =
+                        withLocalTimes(needsOwnId ? KanbanLocalizer.withOwnId(properties, config.name()) : properties);
+                byte[] body = localizer.localizeBody(this.senderName, message, properties, direct.folderName());
                 // Log the kanban first, so that it precedes the outputs that the next service derives from it.
-                CompletableFuture<Void> logged = log.forward(
+                CompletableFuture<Void> logged = logSender.forward(
                         PublishTarget.forQueue(Names.LOG_STREAM),
-                        DirectCopy.withTarget(sent, direct.target().exchange()),
+                        DirectCopy.withTarget(outgoingProperties, direct.target().exchange()),
                         body);
-                CompletableFuture<Void> arrived = rabbit.forward(direct.target(), sent, body);
-                yield logged.thenCombine(arrived, (_, done) -> done);
+                CompletableFuture<Void> delivered = targetSender.forward(direct.target(), outgoingProperties, body);
+                yield logged.thenCombine(delivered, (_, done) -> done);
             }
         };
     }
@@ -285,19 +285,19 @@ final class QueuePublisher implements AutoCloseable {
     private AMQP.BasicProperties withLocalTimes(AMQP.BasicProperties properties) {
         return properties
                 .builder()
-                .headers(KanbanLocalizer.headers(properties.getHeaders(), Micros.now(clock)))
+                .headers(KanbanLocalizer.localizeHeaders(properties.getHeaders(), Micros.now(clock)))
                 .build();
     }
 
-    private void answer(PendingKanban kanban, CompletableFuture<@Nullable Void> outcome, boolean first) {
+    private void answerWhenDone(PendingKanban kanban, CompletableFuture<@Nullable Void> outcome, boolean isNew) {
         outcome.whenComplete((_, failure) -> {
-            pending.decrementAndGet();
+            pendingCount.decrementAndGet();
             Throwable cause =
                     failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-            kanban.sender()
+            kanban.onOutcome()
                     .accept(
                             switch (cause) {
-                                case null -> new Outcome.Taken(first);
+                                case null -> new Outcome.Confirmed(isNew);
                                 case KanbanRefused refused -> new Outcome.Refused(String.valueOf(refused.getMessage()));
                                 default -> new Outcome.Unknown();
                             });
@@ -309,6 +309,6 @@ final class QueuePublisher implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
-        rabbit.close();
+        targetSender.close();
     }
 }

@@ -28,29 +28,29 @@ final class QueuePublishers implements AutoCloseable {
     /** AMQP's limit for a queue name. No device name is that long either. */
     private static final int MAX_NAME_LENGTH = 255;
     /** The wait for confirms at shutdown. It is short, because senders resend unconfirmed kanban. */
-    private static final Duration CLOSE_WAIT = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     /**
      * Makes publishing wait if the exchange is missing. services.yml lists the target, so the service broker is about
      * to declare its exchange.
      */
     private static final SenderSettings SENDER_SETTINGS =
-            SenderSettings.DEFAULT.withWaitForExchange(true).withCloseWait(CLOSE_WAIT);
+            SenderSettings.DEFAULT.withWaitForExchange(true).withCloseWait(CLOSE_TIMEOUT);
 
     /**
      * A queue on another device.
      *
      * @param device the sending device
-     * @param original whether the device runs aion-core (the original AION), which is not authenticated
+     * @param isAionCore whether the device runs aion-core (the original AION), which is not authenticated
      */
-    private record SourceQueue(String device, String queue, boolean original) {}
+    private record SourceQueue(String device, String queue, boolean isAionCore) {}
 
     private final BrokerConnection connection;
-    private final KanbanSender log;
+    private final KanbanSender logSender;
     private final KanbanLocalizer localizer;
-    private final Supplier<Optional<LocalDevice>> local;
-    private final int limit;
+    private final Supplier<Optional<LocalDevice>> localDevice;
+    private final int maxPublishers;
     /** The number of kanban IDs that each publisher remembers, to detect duplicates. */
-    private final int maxRecent;
+    private final int maxRecentIds;
     private final Clock clock;
     /** The publishers, least recently used first. */
     private final Map<SourceQueue, QueuePublisher> publishers = new LinkedHashMap<>(16, 0.75f, true);
@@ -58,82 +58,82 @@ final class QueuePublishers implements AutoCloseable {
     QueuePublishers(
             BrokerConnection connection,
             KanbanLocalizer localizer,
-            Supplier<Optional<LocalDevice>> local,
-            int limit,
-            int maxRecent,
+            Supplier<Optional<LocalDevice>> localDevice,
+            int maxPublishers,
+            int maxRecentIds,
             Clock clock) {
         this.connection = connection;
         this.localizer = localizer;
-        log = KanbanSender.open(connection, SENDER_SETTINGS, clock);
-        this.local = local;
-        this.limit = limit;
-        this.maxRecent = maxRecent;
+        logSender = KanbanSender.open(connection, SENDER_SETTINGS, clock);
+        this.localDevice = localDevice;
+        this.maxPublishers = maxPublishers;
+        this.maxRecentIds = maxRecentIds;
         this.clock = clock;
     }
 
     /** Passes a kanban to the publisher of its queue, see {@link QueuePublisher#enqueue}. */
     synchronized void enqueue(
-            Frame.Hello hello, Frame.KanbanMessage message, BooleanSupplier closed, Consumer<Outcome> onOutcome)
+            Frame.Hello hello, Frame.KanbanMessage message, BooleanSupplier isDisconnected, Consumer<Outcome> onOutcome)
             throws ProtocolViolationException {
-        publisher(new SourceQueue(hello.from(), message.queue(), false))
-                .enqueue(hello.to(), message, closed, onOutcome);
+        getOrCreatePublisher(new SourceQueue(hello.from(), message.queue(), false))
+                .enqueue(hello.to(), message, isDisconnected, onOutcome);
     }
 
     /** Returns how often full queues have rejected a kanban. */
-    synchronized long nacked() {
-        return publishers.values().stream().mapToLong(QueuePublisher::nacked).sum();
+    synchronized long nackCount() {
+        return publishers.values().stream().mapToLong(QueuePublisher::nackCount).sum();
     }
 
     /** Drops the waiting kanban of closed connections. */
     void dropDisconnected() {
-        List<QueuePublisher> all;
+        List<QueuePublisher> snapshot;
         synchronized (this) {
-            all = List.copyOf(publishers.values());
+            snapshot = List.copyOf(publishers.values());
         }
-        all.forEach(QueuePublisher::dropDisconnected);
+        snapshot.forEach(QueuePublisher::dropDisconnected);
     }
 
     /**
      * Queues a kanban from a host with aion-core, the original AION. The kanban is published even if its connection
      * closes, because aion-core does not always resend.
      *
-     * @param device this device's name
+     * @param localDeviceName this device's name
      */
     synchronized void enqueueOriginal(
-            String host, String device, Frame.KanbanMessage message, Consumer<Outcome> onOutcome)
+            String host, String localDeviceName, Frame.KanbanMessage message, Consumer<Outcome> onOutcome)
             throws ProtocolViolationException {
-        publisher(new SourceQueue(host, message.queue(), true)).enqueue(device, message, () -> false, onOutcome);
+        getOrCreatePublisher(new SourceQueue(host, message.queue(), true)).enqueue(localDeviceName, message, () -> false, onOutcome);
     }
 
-    private QueuePublisher publisher(SourceQueue origin) throws ProtocolViolationException {
-        if (origin.device().length() > MAX_NAME_LENGTH || origin.queue().length() > MAX_NAME_LENGTH) {
+    private QueuePublisher getOrCreatePublisher(SourceQueue source) throws ProtocolViolationException {
+        if (source.device().length() > MAX_NAME_LENGTH || source.queue().length() > MAX_NAME_LENGTH) {
             throw new ProtocolViolationException(
                     "the name of a device or queue has more than " + MAX_NAME_LENGTH + " characters");
         }
-        QueuePublisher publisher = publishers.get(origin);
+        QueuePublisher publisher = publishers.get(source);
         if (publisher == null) {
             evictIdle();
-            KanbanSender rabbit = KanbanSender.open(connection, SENDER_SETTINGS, clock);
+            KanbanSender targetSender = KanbanSender.open(connection, SENDER_SETTINGS, clock);
             // An aion-core sender can't be authenticated, so the permissions of individual devices do not apply.
-            Supplier<Optional<LocalDevice>> receiving =
-                    origin.original() ? () -> local.get().map(LocalDevice::unrestricted) : local;
+            Supplier<Optional<LocalDevice>> effectiveDevice =
+                    source.isAionCore() ? () -> localDevice.get().map(LocalDevice::unrestricted) : localDevice;
             publisher = new QueuePublisher(
-                    origin.device(), origin.queue(), localizer, receiving, rabbit, log, maxRecent, clock);
-            publishers.put(origin, publisher);
+                    source.device(), source.queue(), localizer, effectiveDevice, targetSender, logSender, maxRecentIds, clock);
+            publishers.put(source, publisher);
         }
         return publisher;
     }
 
     private void evictIdle() throws ProtocolViolationException {
-        Iterator<QueuePublisher> oldest = publishers.values().iterator();
-        while (publishers.size() >= limit) {
-            if (!oldest.hasNext()) {
-                throw new ProtocolViolationException("kanban come from more than " + limit
+        Iterator<QueuePublisher> candidates = publishers.values().iterator();
+        while (publishers.size() >= maxPublishers) {
+            if (!candidates.hasNext()) {
+                throw new ProtocolViolationException("kanban come from more than " + maxPublishers
                         + " queues at once; aion.send-anything.device.max-queues there allows more");
             }
-            QueuePublisher publisher = oldest.next();
+            QueuePublisher publisher = candidates.next();
             if (publisher.isIdle()) {
-                oldest.remove();
+                candidates.remove();
                 publisher.close();
             }
         }
@@ -141,10 +141,10 @@ final class QueuePublishers implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        try (ExecutorService closing = Executors.newVirtualThreadPerTaskExecutor()) {
-            publishers.values().forEach(publisher -> closing.execute(publisher::close));
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            publishers.values().forEach(publisher -> executor.execute(publisher::close));
         }
         publishers.clear();
-        log.close();
+        logSender.close();
     }
 }

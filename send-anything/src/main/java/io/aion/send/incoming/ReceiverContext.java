@@ -9,17 +9,17 @@ import java.util.function.Supplier;
 /**
  * The resources that all incoming connections share, for both AION's protocol and aion-core's.
  *
- * @param local this device's configuration; empty without a valid services.yml
+ * @param localDevice this device's configuration; empty without a valid services.yml
  * @param publishers publish kanban to RabbitMQ
  * @param refusedHosts suppresses repeated log messages about refusals
  * @param transfers records the traffic
- * @param taken runs for each confirmed kanban that is not a duplicate
+ * @param onConfirmed runs for each confirmed kanban that is not a duplicate
  */
 record ReceiverContext(
-        Supplier<Optional<LocalDevice>> local,
+        Supplier<Optional<LocalDevice>> localDevice,
         QueuePublishers publishers,
         IncomingFileStore fileStore,
         RefusedHosts refusedHosts,
         Transfers transfers,
-        Runnable taken,
+        Runnable onConfirmed,
         Clock clock) {}

@@ -15,23 +15,23 @@ public final class RefusalDelay {
     /** Refuses at once. */
     public static final RefusalDelay NONE = new RefusalDelay(_ -> false, Duration.ZERO);
 
-    private final Predicate<String> inSameFleet;
+    private final Predicate<String> isInSameFleet;
     private final long delayNanos;
     /** The recent refusals, by sending device and target microservice. */
-    private final Map<List<String>, Refusals> refused = new HashMap<>();
+    private final Map<List<String>, RefusalTimes> refusalsByRoute = new HashMap<>();
 
     /** The times of the first and the latest refusal, from {@link System#nanoTime()}. */
-    private record Refusals(long first, long last) {}
+    private record RefusalTimes(long firstNanos, long lastNanos) {}
 
     /**
      * Creates a delay.
      *
-     * @param inSameFleet whether the named device may belong to the same fleet (a master and its workers) as this
+     * @param isInSameFleet whether the named device may belong to the same fleet (a master and its workers) as this
      *     device
      * @param delay how long the kanban for a microservice may wait
      */
-    public RefusalDelay(Predicate<String> inSameFleet, Duration delay) {
-        this.inSameFleet = inSameFleet;
+    public RefusalDelay(Predicate<String> isInSameFleet, Duration delay) {
+        this.isInSameFleet = isInSameFleet;
         delayNanos = delay.toNanos();
     }
 
@@ -41,13 +41,13 @@ public final class RefusalDelay {
      * has come for the length of the delay.
      */
     synchronized boolean shouldWait(String device, String service) {
-        if (!inSameFleet.test(device)) {
+        if (!isInSameFleet.test(device)) {
             return false;
         }
         long now = System.nanoTime();
-        refused.values().removeIf(times -> now - times.last() > delayNanos);
-        Refusals times = refused.merge(
-                List.of(device, service), new Refusals(now, now), (old, _) -> new Refusals(old.first(), now));
-        return now - times.first() < delayNanos;
+        refusalsByRoute.values().removeIf(times -> now - times.lastNanos() > delayNanos);
+        RefusalTimes times = refusalsByRoute.merge(
+                List.of(device, service), new RefusalTimes(now, now), (old, _) -> new RefusalTimes(old.firstNanos(), now));
+        return now - times.firstNanos() < delayNanos;
     }
 }

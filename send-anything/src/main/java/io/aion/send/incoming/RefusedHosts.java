@@ -12,28 +12,28 @@ final class RefusedHosts {
     /** The maximum number of remembered hosts, which equals the maximum number of devices in services.yml. */
     private static final int MAX_HOSTS = 1_000;
 
-    private final SequencedMap<String, String> reasons = new LinkedHashMap<>();
+    private final SequencedMap<String, String> reasonByHost = new LinkedHashMap<>();
 
     /**
      * Records a refusal, and returns whether its reason differs from the host's previous one.
      *
-     * @param remote the peer's address and port
+     * @param remoteAddress the peer's address and port
      */
-    synchronized boolean shouldLog(String remote, String reason) {
-        String before = reasons.put(host(remote), reason);
-        if (reasons.size() > MAX_HOSTS) {
-            reasons.pollFirstEntry();
+    synchronized boolean shouldLog(String remoteAddress, String reason) {
+        String previousReason = reasonByHost.put(hostOf(remoteAddress), reason);
+        if (reasonByHost.size() > MAX_HOSTS) {
+            reasonByHost.pollFirstEntry();
         }
-        return !reason.equals(before);
+        return !reason.equals(previousReason);
     }
 
     /** Forgets a host's refusal after a successful connection. */
-    synchronized void accepted(String remote) {
-        reasons.remove(host(remote));
+    synchronized void forget(String remoteAddress) {
+        reasonByHost.remove(hostOf(remoteAddress));
     }
 
     /** Strips the port, which differs for each connection. */
-    private static String host(String remote) {
-        return remote.substring(0, Math.max(0, remote.lastIndexOf(':')));
+    private static String hostOf(String remoteAddress) {
+        return remoteAddress.substring(0, Math.max(0, remoteAddress.lastIndexOf(':')));
     }
 }

@@ -25,9 +25,9 @@ final class ReverseDialer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReverseDialer.class);
     /** The initial backoff is short, because a file transfer may be waiting for the next connection. */
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
     /** The retry interval for a peer that does not support reverse connections, in case it has been upgraded. */
-    private static final Duration OLD_PEER_RETRY = Duration.ofMinutes(5);
+    private static final Duration OLD_PEER_RETRY_INTERVAL = Duration.ofMinutes(5);
     /**
      * The maximum number of connections. The peer uses three at a time. The others are spares, because this device may
      * still count connections that the peer has already lost.
@@ -53,9 +53,9 @@ final class ReverseDialer implements AutoCloseable {
     private final Semaphore freeSlots = new Semaphore(MAX_CONNECTIONS);
     private final Backoff backoff;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile Runnable closeIdle = () -> {};
+    private volatile Runnable closeIdleConnection = () -> {};
 
-    private String lastLogged = "";
+    private String lastLoggedReason = "";
 
     /**
      * Starts dialing a device.
@@ -75,57 +75,57 @@ final class ReverseDialer implements AutoCloseable {
         this.sockets = sockets;
         this.settings = settings;
         this.handler = handler;
-        hello = new Frame.Hello(Frame.MIN_VERSION, ownName, device.name(), Frame.VERSION, processId);
-        backoff = new Backoff(FIRST_PAUSE, settings.longestPause(), 2);
+        hello = new Frame.Hello(Frame.MIN_VERSION, ownName, device.name(), Frame.MAX_VERSION, processId);
+        backoff = new Backoff(INITIAL_BACKOFF, settings.maxBackoff(), 2);
         Thread.ofVirtual().name("reverse-dial-" + device.name()).start(this::run);
     }
 
     private void run() {
         try {
-            Duration pause;
+            Duration delay;
             do {
                 freeSlots.acquire();
-                pause = open();
-            } while (!closed.await(pause.toMillis(), TimeUnit.MILLISECONDS));
+                delay = dial();
+            } while (!closed.await(delay.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Opens a connection and waits until the peer uses it. Returns the delay before the next connection. */
-    private Duration open() {
-        boolean inUse = false;
+    private Duration dial() {
+        boolean isInUse = false;
         try {
             DeviceConnection.DialTarget target = new DeviceConnection.DialTarget(
-                    device.addr(), device.aionPort(), settings.greetWithin(), settings.silence());
-            DeviceConnection connection = DeviceConnection.open(sockets, target, hello, this::opened);
-            if (connection.version() < Frame.WITH_REVERSE_CONNECTIONS) {
+                    device.addr(), device.aionPort(), settings.greetingTimeout(), settings.idleTimeout());
+            DeviceConnection connection = DeviceConnection.open(sockets, target, hello, this::onSocketOpened);
+            if (connection.version() < Frame.REVERSE_SINCE_VERSION) {
                 connection.socket().close("this device has opened it to be sent kanban, which needs a newer AION");
-                return OLD_PEER_RETRY;
+                return OLD_PEER_RETRY_INTERVAL;
             }
-            lastLogged = "";
-            Frame.Hello answer = awaitGreeting(connection.socket());
-            inUse = true;
+            lastLoggedReason = "";
+            Frame.Hello greeting = awaitGreeting(connection.socket());
+            isInUse = true;
             // The connection is in use now, so the dialer must no longer close it.
-            closeIdle = () -> {};
+            closeIdleConnection = () -> {};
             backoff.reset();
-            Thread.ofVirtual().name("device-connection").start(() -> handle(connection.socket(), answer));
+            Thread.ofVirtual().name("device-connection").start(() -> handle(connection.socket(), greeting));
         } catch (ProtocolViolationException e) {
-            report(ConnectionFaults.describe(e));
-            return OLD_PEER_RETRY;
+            logFailure(ConnectionFaults.describe(e));
+            return OLD_PEER_RETRY_INTERVAL;
         } catch (IOException | RuntimeException e) {
-            report(ConnectionFaults.describe(e));
+            logFailure(ConnectionFaults.describe(e));
         } finally {
-            if (!inUse) {
-                closeIdle.run();
+            if (!isInUse) {
+                closeIdleConnection.run();
                 freeSlots.release();
             }
         }
         return backoff.next();
     }
 
-    private void opened(FrameSocket socket) {
-        closeIdle = socket::close;
+    private void onSocketOpened(FrameSocket socket) {
+        closeIdleConnection = socket::close;
         if (closed.getCount() == 0) {
             socket.close();
         }
@@ -156,17 +156,17 @@ final class ReverseDialer implements AutoCloseable {
     }
 
     /** Logs a failure at level INFO only, because the other device may connect directly, or have nothing to send. */
-    private void report(String reason) {
-        if (closed.getCount() > 0 && !reason.equals(lastLogged)) {
+    private void logFailure(String reason) {
+        if (closed.getCount() > 0 && !reason.equals(lastLoggedReason)) {
             LOG.info("device {} can't send kanban over a connection that this one opens: {}", device.name(), reason);
         }
-        lastLogged = reason;
+        lastLoggedReason = reason;
     }
 
     /** Closes the idle connection. Connections in use stay open. */
     @Override
     public void close() {
         closed.countDown();
-        closeIdle.run();
+        closeIdleConnection.run();
     }
 }

@@ -29,23 +29,23 @@ final class ReverseDialers implements AutoCloseable {
     }
 
     /** Starts dialers for new and changed devices, and stops those of removed devices. */
-    synchronized void update(LocalDevice local) {
+    synchronized void update(LocalDevice localDevice) {
         if (closed) {
             return;
         }
-        Map<String, Device> wanted = new HashMap<>(local.file().devices());
-        wanted.remove(local.name());
-        wanted.values().removeIf(device -> device.addr().isEmpty());
+        Map<String, Device> devicesToDial = new HashMap<>(localDevice.servicesFile().devices());
+        devicesToDial.remove(localDevice.name());
+        devicesToDial.values().removeIf(device -> device.addr().isEmpty());
         dialers.values().removeIf(running -> {
-            boolean unchanged = running.ownName().equals(local.name())
-                    && running.device().equals(wanted.get(running.device().name()));
-            if (!unchanged) {
+            boolean isUnchanged = running.ownName().equals(localDevice.name())
+                    && running.device().equals(devicesToDial.get(running.device().name()));
+            if (!isUnchanged) {
                 running.dialer().close();
             }
-            return !unchanged;
+            return !isUnchanged;
         });
-        wanted.forEach((name, device) -> dialers.computeIfAbsent(
-                name, _ -> new RunningDialer(local.name(), device, factory.apply(device, local.name()))));
+        devicesToDial.forEach((name, device) -> dialers.computeIfAbsent(
+                name, _ -> new RunningDialer(localDevice.name(), device, factory.apply(device, localDevice.name()))));
     }
 
     @Override

@@ -20,37 +20,37 @@ final class BacklogPacer {
     /** The minimum ratio of sending rate to production rate. */
     private static final int MIN_SPEEDUP = 3;
     /** The backlog is sent in bursts this far apart, so that local kanban are undisturbed most of the time. */
-    private static final long BURST_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long BURST_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
     private long startNanos;
-    private long firstSent;
-    private long count;
+    private long firstSentMicros;
+    private long pacedCount;
 
     /**
      * Returns how long the next kanban must wait, in nanoseconds.
      *
-     * @param sent when its microservice sent it, in epoch microseconds
+     * @param sentMicros when its microservice sent it, in epoch microseconds
      * @param nowMicros the wall clock, in epoch microseconds
-     * @param now the monotonic clock, in nanoseconds
+     * @param nowNanos the monotonic clock, in nanoseconds
      */
-    long delay(long sent, long nowMicros, long now) {
-        if (nowMicros - sent < BACKLOG_AGE_MICROS) {
-            count = 0;
+    long nextDelayNanos(long sentMicros, long nowMicros, long nowNanos) {
+        if (nowMicros - sentMicros < BACKLOG_AGE_MICROS) {
+            pacedCount = 0;
             return 0;
         }
-        if (count == 0) {
-            startNanos = now;
-            firstSent = sent;
+        if (pacedCount == 0) {
+            startNanos = nowNanos;
+            firstSentMicros = sentMicros;
         }
-        count++;
+        pacedCount++;
         // The kanban is due at the earlier of two times: by the fixed rate, or by its original timing sped up
         // MIN_SPEEDUP times.
-        long scaledOffset = TimeUnit.MICROSECONDS.toNanos(Math.max(0, sent - firstSent)) / MIN_SPEEDUP;
-        long ahead = startNanos + Math.min(count * NANOS_PER_KANBAN, scaledOffset) - now;
-        if (ahead < -BURST_NANOS) {
+        long spedUpOffsetNanos = TimeUnit.MICROSECONDS.toNanos(Math.max(0, sentMicros - firstSentMicros)) / MIN_SPEEDUP;
+        long dueInNanos = startNanos + Math.min(pacedCount * NANOS_PER_KANBAN, spedUpOffsetNanos) - nowNanos;
+        if (dueInNanos < -BURST_INTERVAL_NANOS) {
             // The other device was slow. Restart the schedule instead of catching up.
-            count = 0;
+            pacedCount = 0;
         }
-        return ahead > BURST_NANOS ? ahead : 0;
+        return dueInNanos > BURST_INTERVAL_NANOS ? dueInNanos : 0;
     }
 }

@@ -31,50 +31,50 @@ record DeviceDialer(
      * Opens the connection for kanban.
      *
      * @param onOpen receives the socket before the handshake, so that the caller can abort it
-     * @param aborted tells whether to stop waiting for a reverse connection. It is checked after each call of
-     *     {@link ReverseConnections#wake}
+     * @param isAborted tells whether to stop waiting for a reverse connection. It is checked after each call of
+     *     {@link ReverseConnections#wakeWaiters}
      */
-    DeviceConnection connect(Consumer<FrameSocket> onOpen, BooleanSupplier aborted)
+    DeviceConnection connect(Consumer<FrameSocket> onOpen, BooleanSupplier isAborted)
             throws IOException, InterruptedException {
         if (!peer.hasAddress()) {
-            return reverse(onOpen, aborted);
+            return awaitReverseConnection(onOpen, isAborted);
         }
         try {
             DeviceConnection connection = DeviceConnection.open(
                     sockets,
-                    new DeviceConnection.DialTarget(peer.host(), peer.port(), connectTimeout(), settings.silence()),
-                    hello(),
+                    new DeviceConnection.DialTarget(peer.host(), peer.port(), connectTimeout(), settings.idleTimeout()),
+                    greeting(),
                     onOpen);
-            reverseConnections.connected(peer.name(), connection);
+            reverseConnections.registerOutgoing(peer.name(), connection);
             return connection;
         } catch (IOException e) {
-            DeviceConnection reverse =
-                    reverseConnections.take(hello(), sockets.hasJoined(peer.name()), settings.connectWithin(), onOpen);
-            if (reverse == null) {
+            DeviceConnection reverseConnection =
+                    reverseConnections.take(greeting(), sockets.hasJoined(peer.name()), settings.connectTimeout(), onOpen);
+            if (reverseConnection == null) {
                 throw e;
             }
-            return reverse;
+            return reverseConnection;
         }
     }
 
     /** Opens a connection for files. It is a reverse connection if the connection for kanban is one. */
-    DeviceConnection connectForFiles(DeviceConnection first, Consumer<FrameSocket> onOpen, BooleanSupplier aborted)
+    DeviceConnection connectForFiles(DeviceConnection kanbanConnection, Consumer<FrameSocket> onOpen, BooleanSupplier isAborted)
             throws IOException, InterruptedException {
-        return first.reverse() ? reverse(onOpen, aborted) : connect(onOpen, aborted);
+        return kanbanConnection.isReverse() ? awaitReverseConnection(onOpen, isAborted) : connect(onOpen, isAborted);
     }
 
     private Duration connectTimeout() {
-        Duration configured = settings.connectWithin();
+        Duration configured = settings.connectTimeout();
         return reverseConnections.hasIdle(peer.name()) && configured.compareTo(SHORT_TIMEOUT) > 0
                 ? SHORT_TIMEOUT
                 : configured;
     }
 
-    private DeviceConnection reverse(Consumer<FrameSocket> onOpen, BooleanSupplier aborted)
+    private DeviceConnection awaitReverseConnection(Consumer<FrameSocket> onOpen, BooleanSupplier isAborted)
             throws IOException, InterruptedException {
-        reverseConnections.await(peer.name(), settings.connectWithin(), aborted);
+        reverseConnections.awaitIdle(peer.name(), settings.connectTimeout(), isAborted);
         DeviceConnection connection =
-                reverseConnections.take(hello(), sockets.hasJoined(peer.name()), settings.connectWithin(), onOpen);
+                reverseConnections.take(greeting(), sockets.hasJoined(peer.name()), settings.connectTimeout(), onOpen);
         if (connection == null) {
             throw new IOException(
                     peer.hasAddress()
@@ -84,7 +84,7 @@ record DeviceDialer(
         return connection;
     }
 
-    private Frame.Hello hello() {
-        return new Frame.Hello(Frame.MIN_VERSION, ownName, peer.name(), Frame.VERSION);
+    private Frame.Hello greeting() {
+        return new Frame.Hello(Frame.MIN_VERSION, ownName, peer.name(), Frame.MAX_VERSION);
     }
 }

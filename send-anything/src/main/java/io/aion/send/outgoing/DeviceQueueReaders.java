@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class DeviceQueueReaders {
 
     /** How long closing waits for refused kanban to reach the dead-letter queue. */
-    private static final Duration DEAD_LETTER_WAIT = Duration.ofSeconds(5);
+    private static final Duration DEAD_LETTER_TIMEOUT = Duration.ofSeconds(5);
 
     private final DeviceSenderContext context;
     private final List<KanbanReader> readers = new CopyOnWriteArrayList<>();
@@ -29,12 +29,12 @@ final class DeviceQueueReaders {
      *
      * @param window the maximum number of unacknowledged kanban
      */
-    void read(String queue, int window, Consumer<Delivery> consumer) {
+    void startConsuming(String queue, int window, Consumer<Delivery> consumer) {
         ReaderSettings settings = ReaderSettings.DEFAULT.withMaxPrefetch(window).withInstance("send-anything", 0);
         // After a reconnect to RabbitMQ, the next kanban may arrive on another thread while the consumer is still busy.
         // The lock is fair, so that it also keeps the order if several threads wait after several reconnects.
         ReentrantLock orderLock = new ReentrantLock(true);
-        Consumer<Delivery> ordered = delivery -> {
+        Consumer<Delivery> orderedConsumer = delivery -> {
             orderLock.lock();
             try {
                 context.redeliveries().deliver(queue, delivery, consumer);
@@ -43,7 +43,7 @@ final class DeviceQueueReaders {
             }
         };
         readers.add(
-                KanbanReader.open(context.connection(), context.parker(), queue, settings, ordered, context.clock()));
+                KanbanReader.open(context.consumerConnection(), context.deadLetterSender(), queue, settings, orderedConsumer, context.clock()));
     }
 
     /**
@@ -61,8 +61,8 @@ final class DeviceQueueReaders {
      */
     void close(Runnable requeue) {
         stop();
-        try (ExecutorService closing = Executors.newVirtualThreadPerTaskExecutor()) {
-            readers.forEach(reader -> closing.execute(() -> reader.close(DEAD_LETTER_WAIT)));
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            readers.forEach(reader -> executor.execute(() -> reader.close(DEAD_LETTER_TIMEOUT)));
             requeue.run();
         }
     }

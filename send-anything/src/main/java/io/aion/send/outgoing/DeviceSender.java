@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
 final class DeviceSender implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeviceSender.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final String NOT_CONNECTED = "not connected yet";
-    private static final String PAUSED = "paused by a person; 'aionctl transfer resume %s' resumes sending";
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
+    private static final String NOT_CONNECTED_REASON = "not connected yet";
+    private static final String PAUSED_REASON_FORMAT = "paused by a person; 'aionctl transfer resume %s' resumes sending";
 
     private final Peer peer;
     private final DeviceDialer dialer;
@@ -41,22 +41,22 @@ final class DeviceSender implements AutoCloseable {
     private final TransferCancellation cancellation;
 
     /** Closes the current connection, even during its handshake. */
-    private volatile Runnable disconnect = () -> {};
+    private volatile Runnable disconnectAction = () -> {};
     /** Provides the reason why kanban are waiting although the device is connected. */
     private volatile Supplier<String> waitReason = () -> "";
 
     private volatile Supplier<Stream<Delivery>> inFlight = Stream::empty;
     /** Whether the device ran the original AION when it last answered. */
-    private boolean original;
+    private boolean isPeerOriginal;
     /** Whether the peer responded to the last attempt. If so, a new reverse connection does not shorten the backoff. */
-    private boolean answered;
+    private boolean hasPeerResponded;
 
     /** The kanban whose file transfer resumed most recently, and the number of its chunks that had arrived by then. */
-    private String progressKanban = "";
+    private String resumedKanbanId = "";
 
-    private long progressChunks;
+    private long resumedChunkCount;
     /** The connection error, or an empty string while connected. */
-    private volatile String fault = NOT_CONNECTED;
+    private volatile String connectionError = NOT_CONNECTED_REASON;
 
     /**
      * Creates a sender that is not started yet.
@@ -72,7 +72,7 @@ final class DeviceSender implements AutoCloseable {
         pauseSwitch = new PauseSwitch(paused);
         cancellation = new TransferCancellation(context, queueLock);
         this.onAccepted = onAccepted;
-        backoff = new Backoff(FIRST_PAUSE, context.settings().longestPause(), 2);
+        backoff = new Backoff(INITIAL_BACKOFF, context.settings().maxBackoff(), 2);
         thread = Thread.ofVirtual().name("send-to-" + peer.name()).unstarted(this::run);
     }
 
@@ -88,21 +88,21 @@ final class DeviceSender implements AutoCloseable {
     DeviceSenderStatus status() {
         boolean paused = pauseSwitch.isPaused();
         // The reason to wait is, in this order: a pause, a connection error, or a problem of the open connection.
-        String reason = paused ? PAUSED.formatted(peer.name()) : fault.isEmpty() ? waitReason.get() : fault;
+        String reason = paused ? PAUSED_REASON_FORMAT.formatted(peer.name()) : connectionError.isEmpty() ? waitReason.get() : connectionError;
         // A send time of 0 means unknown. Such a kanban makes the sender busy, but must not count as the oldest.
-        OptionalLong oldest = inFlight.get()
+        OptionalLong oldestSentMicros = inFlight.get()
                 .mapToLong(delivery -> delivery.trail().sent())
                 .map(sent -> sent == 0 ? Long.MAX_VALUE : sent)
                 .min();
-        return new DeviceSenderStatus(paused, oldest.isPresent(), oldest.orElse(Long.MAX_VALUE), reason);
+        return new DeviceSenderStatus(paused, oldestSentMicros.isPresent(), oldestSentMicros.orElse(Long.MAX_VALUE), reason);
     }
 
-    void pause(boolean paused) {
-        if (pauseSwitch.pause(paused)) {
+    void setPaused(boolean paused) {
+        if (pauseSwitch.setPaused(paused)) {
             LOG.info("a person has {} the sending to device {}", paused ? "paused" : "resumed", peer.name());
             if (paused) {
-                context.reverseConnections().wake();
-                disconnect.run();
+                context.reverseConnections().wakeWaiters();
+                disconnectAction.run();
             }
         }
     }
@@ -110,10 +110,10 @@ final class DeviceSender implements AutoCloseable {
     /**
      * Cancels a transfer, and moves its kanban to the dead-letter queue.
      *
-     * @param kanban the kanban's ID
+     * @param kanbanId the kanban's ID
      */
-    CancelResult cancel(String kanban) throws InterruptedException {
-        return cancellation.cancel(kanban);
+    CancelResult cancel(String kanbanId) throws InterruptedException {
+        return cancellation.cancel(kanbanId);
     }
 
     private void run() {
@@ -121,15 +121,15 @@ final class DeviceSender implements AutoCloseable {
             do {
                 try {
                     if (pauseSwitch.awaitResume()) {
-                        fault = NOT_CONNECTED;
+                        connectionError = NOT_CONNECTED_REASON;
                         backoff.reset();
                     }
                     if (!pauseSwitch.isStopped()) {
                         send();
                     }
                 } catch (IOException | RuntimeException e) {
-                    answered |= e instanceof DeviceRefusedException;
-                    report(ConnectionFaults.describe(e));
+                    hasPeerResponded |= e instanceof DeviceRefusedException;
+                    reportError(ConnectionFaults.describe(e));
                 }
             } while (!awaitBackoff());
         } catch (InterruptedException e) {
@@ -139,12 +139,12 @@ final class DeviceSender implements AutoCloseable {
 
     /** Waits for the backoff delay, and returns whether the sender was closed. */
     private boolean awaitBackoff() throws InterruptedException {
-        Duration pause = backoff.next();
-        if (answered) {
-            return pauseSwitch.awaitClosed(pause);
+        Duration delay = backoff.next();
+        if (hasPeerResponded) {
+            return pauseSwitch.awaitClosed(delay);
         }
         // A new reverse connection ends the wait early.
-        context.reverseConnections().await(peer.name(), pause, pauseSwitch::isClosed);
+        context.reverseConnections().awaitIdle(peer.name(), delay, pauseSwitch::isClosed);
         return pauseSwitch.isClosed();
     }
 
@@ -153,14 +153,14 @@ final class DeviceSender implements AutoCloseable {
      * device has explicitly refused the connection.
      */
     private void send() throws IOException, InterruptedException {
-        answered = false;
+        hasPeerResponded = false;
         // Try aion-core's protocol first if it worked last time.
-        if (original && sendToOriginal()) {
+        if (isPeerOriginal && sendToOriginal()) {
             return;
         }
         DeviceConnection connection;
         try {
-            connection = dialer.connect(socket -> setDisconnect(socket::close), pauseSwitch::isStopped);
+            connection = dialer.connect(socket -> setDisconnectAction(socket::close), pauseSwitch::isStopped);
         } catch (DeviceRefusedException e) {
             throw e;
         } catch (IOException e) {
@@ -174,85 +174,85 @@ final class DeviceSender implements AutoCloseable {
 
     /** Sends over an open connection until it ends. */
     private void send(DeviceConnection connection) throws IOException {
-        answered = true;
+        hasPeerResponded = true;
         try (FrameSocket socket = connection.socket();
-                OutgoingTransfers files = new OutgoingTransfers(dialer, connection, context, this::onProgress)) {
+                OutgoingTransfers transfers = new OutgoingTransfers(dialer, connection, context, this::onProgress)) {
             if (pauseSwitch.isStopped()) {
                 return;
             }
-            if (connection.reverse()) {
+            if (connection.isReverse()) {
                 LOG.info(
                         "connected to device {}, over a connection that it has opened from {}",
                         peer.name(),
-                        socket.remote());
+                        socket.remoteAddress());
             } else {
                 LOG.info("connected to device {} at {}:{}", peer.name(), peer.host(), peer.port());
             }
-            waitReason = files::fault;
-            fault = "";
-            context.traffic().connected();
+            waitReason = transfers::waitReason;
+            connectionError = "";
+            context.traffic().onConnected();
             queueLock.lock();
-            try (OutgoingConnection outgoing = new OutgoingConnection(socket, files, context, this::accepted)) {
+            try (OutgoingConnection outgoing = new OutgoingConnection(socket, transfers, context, this::onKanbanAccepted)) {
                 inFlight = outgoing::inFlight;
-                outgoing.begin();
+                outgoing.startConsuming();
                 outgoing.readAnswers();
             }
         } finally {
-            disconnected();
+            onDisconnected();
         }
     }
 
     /** Sends with aion-core's protocol until the connection ends. Returns false if no such device responds. */
     private boolean sendToOriginal() throws IOException, InterruptedException {
-        boolean wasOriginal = original;
-        original = false;
+        boolean wasOriginal = isPeerOriginal;
+        isPeerOriginal = false;
         if (dialer.sockets().hasJoined(peer.name())) {
             return false; // A joined device must use TLS, and this protocol is unencrypted.
         }
         try (OriginalChannel connection = new OriginalChannel(peer, context.settings())) {
-            setDisconnect(connection::close);
+            setDisconnectAction(connection::close);
             if (!connection.connect(wasOriginal)) {
                 return false;
             }
-            original = true;
-            answered = true;
+            isPeerOriginal = true;
+            hasPeerResponded = true;
             LOG.info(
                     "connected to device {} at {}:{}, which runs the original AION",
                     peer.name(),
                     peer.host(),
                     connection.port());
-            context.traffic().connected();
+            context.traffic().onConnected();
             queueLock.lock();
             try (OriginalOutgoingConnection outgoing =
-                    new OriginalOutgoingConnection(connection, context, this::accepted)) {
-                waitReason = outgoing::fault;
+                    new OriginalOutgoingConnection(connection, context, this::onKanbanAccepted)) {
+                waitReason = outgoing::waitReason;
                 inFlight = outgoing::inFlight;
-                fault = "";
-                setDisconnect(() -> outgoing.finish(pauseSwitch.isClosed()));
-                outgoing.begin();
+                connectionError = "";
+                setDisconnectAction(() -> outgoing.closeGracefully(pauseSwitch.isClosed()));
+                outgoing.startConsuming();
                 outgoing.awaitEnd();
             }
             return true;
         } finally {
-            disconnected();
+            onDisconnected();
         }
     }
 
     /** Resets the status after a connection, and releases {@link #queueLock} if the connection had taken it. */
-    private void disconnected() {
+    private void onDisconnected() {
         waitReason = () -> "";
         inFlight = Stream::empty;
         if (queueLock.isHeldByCurrentThread()) {
-            context.traffic().interrupt();
+            context.traffic().onDisconnected();
             queueLock.unlock();
         }
     }
 
     /** Sets the action that closes the connection, and runs it at once if the sender is already paused or closed. */
-    private void setDisconnect(Runnable closing) {
-        disconnect = closing;
+    private void setDisconnectAction(Runnable action) {
+        disconnectAction = action;
         if (pauseSwitch.isStopped()) {
-            closing.run();
+            action.run();
         }
     }
 
@@ -260,25 +260,25 @@ final class DeviceSender implements AutoCloseable {
      * Handles a kanban that the device has accepted. The backoff is reset here instead of after connecting, so that it
      * keeps growing for a connection that fails on every kanban.
      */
-    private void accepted() {
+    private void onKanbanAccepted() {
         backoff.reset();
         onAccepted.run();
     }
 
     /** Resets the backoff when a transfer has made progress, because a large file may need many connections. */
-    private synchronized void onProgress(String kanban, long chunks) {
-        if (!kanban.equals(progressKanban) || chunks > progressChunks) {
-            progressKanban = kanban;
-            progressChunks = chunks;
+    private synchronized void onProgress(String kanbanId, long chunkCount) {
+        if (!kanbanId.equals(resumedKanbanId) || chunkCount > resumedChunkCount) {
+            resumedKanbanId = kanbanId;
+            resumedChunkCount = chunkCount;
             backoff.reset();
         }
     }
 
-    private void report(String reason) {
+    private void reportError(String reason) {
         if (pauseSwitch.isPaused()) {
             return;
         }
-        if (!pauseSwitch.isClosed() && !reason.equals(fault)) {
+        if (!pauseSwitch.isClosed() && !reason.equals(connectionError)) {
             if (peer.hasAddress()) {
                 LOG.warn(
                         "kanban for device {} at {}:{} wait: {}; trying again until they cross",
@@ -290,15 +290,15 @@ final class DeviceSender implements AutoCloseable {
                 LOG.warn("kanban for device {} wait: {}", peer.name(), reason);
             }
         }
-        fault = reason;
+        connectionError = reason;
     }
 
     /** Closes the connection. Unanswered kanban return to their queues. */
     @Override
     public void close() {
         pauseSwitch.close();
-        context.reverseConnections().wake();
-        disconnect.run();
+        context.reverseConnections().wakeWaiters();
+        disconnectAction.run();
         try {
             thread.join();
             context.traffic().clearOutgoing();

@@ -5,7 +5,7 @@ import io.aion.messaging.sending.KanbanSender;
 import io.aion.send.plan.Peer;
 import io.aion.send.protocol.DeviceSockets;
 import io.aion.send.protocol.ReverseConnections;
-import io.aion.send.transfer.Traffic;
+import io.aion.send.transfer.DeviceTraffic;
 import io.aion.services.ServicesFile;
 import java.time.Clock;
 import java.util.function.Supplier;
@@ -15,24 +15,24 @@ import java.util.function.Supplier;
  *
  * @param ownName this device's name
  * @param traffic the statistics and rate limit for the device
- * @param connection the RabbitMQ connection for consuming
- * @param parker publishes to the dead-letter queue
- * @param files the locations of files and payloads
+ * @param consumerConnection the RabbitMQ connection for consuming
+ * @param deadLetterSender publishes to the dead-letter queue
+ * @param fileSources the locations of files and payloads
  * @param sockets opens connections
  * @param reverseConnections the connections that other devices have opened
- * @param file provides the current services.yml
+ * @param servicesFile provides the current services.yml
  * @param redeliveries recognizes kanban that RabbitMQ redelivers
  */
 record DeviceSenderContext(
         Peer peer,
         String ownName,
         DeviceSenderSettings settings,
-        Traffic traffic,
-        BrokerConnection connection,
-        KanbanSender parker,
-        OutgoingTransfers.FileSources files,
+        DeviceTraffic traffic,
+        BrokerConnection consumerConnection,
+        KanbanSender deadLetterSender,
+        OutgoingTransfers.FileSources fileSources,
         DeviceSockets sockets,
         ReverseConnections reverseConnections,
-        Supplier<ServicesFile> file,
+        Supplier<ServicesFile> servicesFile,
         RedeliveryMemory redeliveries,
         Clock clock) {}

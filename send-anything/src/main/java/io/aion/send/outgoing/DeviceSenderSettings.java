@@ -5,17 +5,17 @@ import java.time.Duration;
 /**
  * Settings for sending kanban to other devices. {@code SendAnythingProperties} explains the defaults.
  *
- * @param plainText whether kanban may be sent to other hosts without encryption
+ * @param allowsPlainText whether kanban may be sent to other hosts without encryption
  * @param window maximum number of unanswered kanban per queue
  * @param windowBytes maximum total size of these kanban; a larger kanban is sent alone
- * @param connectWithin the connection timeout
- * @param silence idle time after which a connection counts as lost
- * @param longestPause maximum delay between two attempts to connect
+ * @param connectTimeout the connection timeout
+ * @param idleTimeout idle time after which a connection counts as lost
+ * @param maxBackoff maximum delay between two attempts to connect
  */
 public record DeviceSenderSettings(
-        boolean plainText,
+        boolean allowsPlainText,
         int window,
         int windowBytes,
-        Duration connectWithin,
-        Duration silence,
-        Duration longestPause) {}
+        Duration connectTimeout,
+        Duration idleTimeout,
+        Duration maxBackoff) {}

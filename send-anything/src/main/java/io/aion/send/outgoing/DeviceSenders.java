@@ -29,20 +29,20 @@ public final class DeviceSenders implements AutoCloseable {
 
     private final DeviceSockets sockets;
     private final DeviceSenderSettings settings;
-    private final Function<String, Runnable> counters;
+    private final Function<String, Runnable> onAcceptedFactory;
     private final BrokerConnection consumerConnection;
     private final BrokerConnection deadLetterConnection;
     /** Publishes undeliverable kanban to the dead-letter queue. */
-    private final KanbanSender parker;
+    private final KanbanSender deadLetterSender;
 
-    private final OutgoingTransfers.FileSources files;
+    private final OutgoingTransfers.FileSources fileSources;
     private final Clock clock;
     private final Transfers transfers;
-    private final PausedDevices paused;
+    private final PausedDevices pausedDevices;
     private final RedeliveryMemory redeliveries;
     private final Map<String, DeviceSender> senders = new LinkedHashMap<>();
     private String ownName = "";
-    private volatile @Nullable ServicesFile file;
+    private volatile @Nullable ServicesFile servicesFile;
     private boolean closed;
     private ReverseConnections reverseConnections;
 
@@ -53,7 +53,7 @@ public final class DeviceSenders implements AutoCloseable {
      * @param home {@code AION_HOME}, which holds the files of kanban
      * @param cache the cache that holds payloads
      * @param transfers records the traffic
-     * @param counters returns, for a device name, the callback to run for each accepted kanban
+     * @param onAcceptedFactory returns, for a device name, the callback to run for each accepted kanban
      */
     public DeviceSenders(
             BrokerAddress address,
@@ -63,51 +63,51 @@ public final class DeviceSenders implements AutoCloseable {
             CacheSettings cache,
             Clock clock,
             Transfers transfers,
-            Function<String, Runnable> counters) {
-        files = new OutgoingTransfers.FileSources(home.resolve("Data"), home, Cache.at(cache));
+            Function<String, Runnable> onAcceptedFactory) {
+        fileSources = new OutgoingTransfers.FileSources(home.resolve("Data"), home, Cache.at(cache));
         this.sockets = sockets;
         this.settings = settings;
-        this.counters = counters;
+        this.onAcceptedFactory = onAcceptedFactory;
         this.clock = clock;
         this.transfers = transfers;
         redeliveries = new RedeliveryMemory(settings.window());
-        paused = new PausedDevices(home.resolve("devices").resolve("paused"));
+        pausedDevices = new PausedDevices(home.resolve("devices").resolve("paused"));
         // An empty pool stands in until useReverseConnections is called.
         reverseConnections = new ReverseConnections(0, clock);
         consumerConnection = BrokerConnection.open(address, "send-anything receive");
         deadLetterConnection = BrokerConnection.open(address, "send-anything park");
-        parker = KanbanSender.open(
+        deadLetterSender = KanbanSender.open(
                 deadLetterConnection, SenderSettings.DEFAULT.withInFlight(1).withWaitForExchange(true), clock);
     }
 
     /** Enables sending over connections that other devices have opened. Call this before {@link #update}. */
-    public synchronized void useReverseConnections(ReverseConnections others) {
-        reverseConnections = others;
+    public synchronized void useReverseConnections(ReverseConnections connections) {
+        reverseConnections = connections;
     }
 
     /**
      * Starts and stops senders to match a services.yml. Senders to unchanged devices keep their connections.
      *
-     * @param name this device's name
+     * @param deviceName this device's name
      */
-    public synchronized void update(ServicesFile file, String name) {
+    public synchronized void update(ServicesFile file, String deviceName) {
         if (closed) {
             return;
         }
-        this.file = file;
-        Map<String, Peer> wanted = Peer.of(file);
-        boolean renamed = !name.equals(ownName);
-        ownName = name;
+        this.servicesFile = file;
+        Map<String, Peer> peers = Peer.of(file);
+        boolean isRenamed = !deviceName.equals(ownName);
+        ownName = deviceName;
         // Collect and remove the senders whose device has changed, or all of them if this device was renamed.
-        List<DeviceSender> old = new ArrayList<>();
+        List<DeviceSender> outdatedSenders = new ArrayList<>();
         senders.values().removeIf(sender -> {
-            boolean unchanged =
-                    !renamed && sender.peer().equals(wanted.get(sender.peer().name()));
-            return !unchanged && old.add(sender);
+            boolean isUnchanged =
+                    !isRenamed && sender.peer().equals(peers.get(sender.peer().name()));
+            return !isUnchanged && outdatedSenders.add(sender);
         });
-        old.forEach(DeviceSender::close);
-        file.devices().forEach((device, entry) -> transfers.traffic(device).limit(entry.maxRate()));
-        wanted.forEach((device, peer) -> senders.computeIfAbsent(device, _ -> startSender(peer)));
+        outdatedSenders.forEach(DeviceSender::close);
+        file.devices().forEach((device, entry) -> transfers.traffic(device).rateLimit(entry.maxRate()));
+        peers.forEach((device, peer) -> senders.computeIfAbsent(device, _ -> startSender(peer)));
     }
 
     private DeviceSender startSender(Peer peer) {
@@ -117,42 +117,42 @@ public final class DeviceSenders implements AutoCloseable {
                 settings,
                 transfers.traffic(peer.name()),
                 consumerConnection,
-                parker,
-                files,
+                deadLetterSender,
+                fileSources,
                 sockets,
                 reverseConnections,
-                () -> Objects.requireNonNull(file),
+                () -> Objects.requireNonNull(servicesFile),
                 redeliveries,
                 clock);
-        DeviceSender sender = new DeviceSender(context, paused.isPaused(peer.name()), counters.apply(peer.name()));
+        DeviceSender sender = new DeviceSender(context, pausedDevices.isPaused(peer.name()), onAcceptedFactory.apply(peer.name()));
         sender.start();
         return sender;
     }
 
     /** Returns the status of each sender, by device name. */
     public synchronized Map<String, DeviceSenderStatus> statuses() {
-        Map<String, DeviceSenderStatus> all = new TreeMap<>();
-        senders.forEach((device, sender) -> all.put(device, sender.status()));
-        return all;
+        Map<String, DeviceSenderStatus> statuses = new TreeMap<>();
+        senders.forEach((device, sender) -> statuses.put(device, sender.status()));
+        return statuses;
     }
 
     /** Returns why kanban are waiting, by device name. The reason is empty while sending works. */
-    public Map<String, String> faults() {
-        Map<String, String> faults = new TreeMap<>();
-        statuses().forEach((device, status) -> faults.put(device, status.why()));
-        return faults;
+    public Map<String, String> waitReasons() {
+        Map<String, String> reasons = new TreeMap<>();
+        statuses().forEach((device, status) -> reasons.put(device, status.waitReason()));
+        return reasons;
     }
 
     /** Returns the names of the outgoing queues, by device name. */
     public synchronized Map<String, List<String>> queues() {
-        Map<String, List<String>> all = new TreeMap<>();
-        senders.forEach((device, sender) -> all.put(
+        Map<String, List<String>> queueNames = new TreeMap<>();
+        senders.forEach((device, sender) -> queueNames.put(
                 device,
                 sender.peer().queues().stream()
                         .map(Peer.DeviceQueue::queue)
                         .distinct()
                         .toList()));
-        return all;
+        return queueNames;
     }
 
     /**
@@ -161,23 +161,23 @@ public final class DeviceSenders implements AutoCloseable {
      * @return false if there is no sender for that device
      * @throws IOException if the setting cannot be stored, in which case nothing changes
      */
-    public synchronized boolean pause(String device, boolean pause) throws IOException {
+    public synchronized boolean setPaused(String device, boolean pause) throws IOException {
         DeviceSender sender = senders.get(device);
         if (sender == null) {
             return false;
         }
-        paused.set(device, pause);
-        sender.pause(pause);
+        pausedDevices.setPaused(device, pause);
+        sender.setPaused(pause);
         return true;
     }
 
     /** Cancels a transfer, and moves its kanban to the dead-letter queue. */
-    public CancelResult cancel(String device, String kanban) throws InterruptedException {
+    public CancelResult cancel(String device, String kanbanId) throws InterruptedException {
         DeviceSender sender;
         synchronized (this) {
             sender = senders.get(device);
         }
-        return sender == null ? CancelResult.UNKNOWN : sender.cancel(kanban);
+        return sender == null ? CancelResult.UNKNOWN : sender.cancel(kanbanId);
     }
 
     /** Closes all connections. Unanswered kanban return to their queues. */
@@ -186,9 +186,9 @@ public final class DeviceSenders implements AutoCloseable {
         closed = true;
         senders.values().forEach(DeviceSender::close);
         senders.clear();
-        parker.close();
+        deadLetterSender.close();
         deadLetterConnection.close();
         consumerConnection.close();
-        files.cache().close();
+        fileSources.cache().close();
     }
 }

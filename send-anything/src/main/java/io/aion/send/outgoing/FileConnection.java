@@ -34,14 +34,14 @@ final class FileConnection implements AutoCloseable {
 
     /** One transfer on this connection. */
     static final class Upload {
-        final long number;
+        final long transferNumber;
         /** Completes with the number of the first chunk that the other device lacks. */
-        final CompletableFuture<Long> firstChunk = new CompletableFuture<>();
+        final CompletableFuture<Long> firstMissingChunk = new CompletableFuture<>();
         /** Completes with {@link Frame.Stored}, {@link Frame.Refused} or {@link Frame.RetryLater}. */
         final CompletableFuture<Frame> result = new CompletableFuture<>();
 
-        private Upload(long number) {
-            this.number = number;
+        private Upload(long transferNumber) {
+            this.transferNumber = transferNumber;
         }
     }
 
@@ -50,7 +50,7 @@ final class FileConnection implements AutoCloseable {
     private final IntUnaryOperator throttle;
     private final Map<Long, Upload> uploads = new ConcurrentHashMap<>();
     private final Semaphore freeSlots = new Semaphore(Frame.Offer.MAX_CONCURRENT);
-    private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong lastTransferNumber = new AtomicLong();
     private volatile boolean closed;
 
     /**
@@ -69,8 +69,8 @@ final class FileConnection implements AutoCloseable {
     /** Starts a transfer. Blocks while the maximum number of transfers is in progress. */
     Upload begin() throws ConnectionEndedException, InterruptedException {
         freeSlots.acquire();
-        Upload upload = new Upload(numbers.incrementAndGet());
-        uploads.put(upload.number, upload);
+        Upload upload = new Upload(lastTransferNumber.incrementAndGet());
+        uploads.put(upload.transferNumber, upload);
         if (closed) {
             failAll();
             throw new ConnectionEndedException(null);
@@ -96,8 +96,8 @@ final class FileConnection implements AutoCloseable {
 
     /** Tells the other device to discard a transfer. No answer follows. */
     void withdraw(Upload upload, String reason) throws ConnectionEndedException {
-        send(new Frame.Withdrawn(upload.number, reason));
-        if (uploads.remove(upload.number) != null) {
+        send(new Frame.Withdrawn(upload.transferNumber, reason));
+        if (uploads.remove(upload.transferNumber) != null) {
             freeSlots.release();
         }
     }
@@ -130,7 +130,7 @@ final class FileConnection implements AutoCloseable {
                     case Frame.Resume answer -> {
                         Upload upload = uploads.get(answer.transfer());
                         if (upload != null) {
-                            upload.firstChunk.complete(answer.chunk());
+                            upload.firstMissingChunk.complete(answer.chunk());
                         }
                     }
                     case Frame.Stored answer -> complete(answer.transfer(), answer);
@@ -149,8 +149,8 @@ final class FileConnection implements AutoCloseable {
         }
     }
 
-    private void complete(long transfer, Frame answer) {
-        Upload upload = uploads.remove(transfer);
+    private void complete(long transferNumber, Frame answer) {
+        Upload upload = uploads.remove(transferNumber);
         if (upload != null) {
             freeSlots.release();
             upload.result.complete(answer);
@@ -161,7 +161,7 @@ final class FileConnection implements AutoCloseable {
         closed = true;
         socket.close();
         for (Upload upload : uploads.values()) {
-            if (uploads.remove(upload.number) != null) {
+            if (uploads.remove(upload.transferNumber) != null) {
                 freeSlots.release();
                 upload.result.completeExceptionally(new ConnectionEndedException(null));
             }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 final class FileConnections implements AutoCloseable {
 
     /** The maximum total size of a small transfer, in bytes. */
-    static final long SMALL_BYTES = 4 << 20;
+    static final long MAX_SMALL_TRANSFER_BYTES = 4 << 20;
 
     private final DeviceDialer dialer;
     private final DeviceConnection kanbanConnection;
     private final IntUnaryOperator throttle;
-    private final LazyConnection small = new LazyConnection();
-    private final LazyConnection large = new LazyConnection();
+    private final LazyConnection smallTransferConnection = new LazyConnection();
+    private final LazyConnection largeTransferConnection = new LazyConnection();
     private volatile boolean closed;
 
     /**
@@ -36,43 +36,43 @@ final class FileConnections implements AutoCloseable {
 
     /** Returns the connection for a transfer of this size. */
     FileConnection forSize(long bytes) throws IOException, InterruptedException {
-        return (bytes <= SMALL_BYTES ? small : large).connection();
+        return (bytes <= MAX_SMALL_TRANSFER_BYTES ? smallTransferConnection : largeTransferConnection).getOrOpen();
     }
 
     /** A connection that opens on first use. Each has its own lock, because opening may take seconds. */
     private final class LazyConnection {
         /** The socket, which may still be in its handshake. */
-        private volatile @Nullable FrameSocket opening;
+        private volatile @Nullable FrameSocket currentSocket;
 
         private @Nullable FileConnection connection;
 
-        synchronized FileConnection connection() throws IOException, InterruptedException {
-            FileConnection open = connection;
-            if (open == null) {
+        synchronized FileConnection getOrOpen() throws IOException, InterruptedException {
+            FileConnection result = connection;
+            if (result == null) {
                 if (closed) {
                     throw new IOException("the connection has ended");
                 }
-                open = new FileConnection(
-                        dialer.connectForFiles(kanbanConnection, this::opened, () -> closed)
+                result = new FileConnection(
+                        dialer.connectForFiles(kanbanConnection, this::onSocketOpened, () -> closed)
                                 .socket(),
                         kanbanConnection.socket(),
                         throttle);
-                connection = open;
+                connection = result;
             }
-            return open;
+            return result;
         }
 
-        private void opened(FrameSocket socket) {
-            opening = socket;
+        private void onSocketOpened(FrameSocket socket) {
+            currentSocket = socket;
             if (closed) {
                 socket.close();
             }
         }
 
         void abortHandshake() {
-            FrameSocket last = opening;
-            if (last != null) {
-                last.close();
+            FrameSocket socket = currentSocket;
+            if (socket != null) {
+                socket.close();
             }
         }
 
@@ -88,10 +88,10 @@ final class FileConnections implements AutoCloseable {
         closed = true;
         // A thread may hold a lock while it waits for the other device to connect, or for a handshake. End those waits
         // first.
-        dialer.reverseConnections().wake();
-        small.abortHandshake();
-        large.abortHandshake();
-        small.close();
-        large.close();
+        dialer.reverseConnections().wakeWaiters();
+        smallTransferConnection.abortHandshake();
+        largeTransferConnection.abortHandshake();
+        smallTransferConnection.close();
+        largeTransferConnection.close();
     }
 }

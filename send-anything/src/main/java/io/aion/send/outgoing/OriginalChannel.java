@@ -6,7 +6,7 @@ import io.aion.kanbanpb.devices.SendAnythingGrpc;
 import io.aion.kanbanpb.devices.SendContext;
 import io.aion.kanbanpb.devices.UploadStatus;
 import io.aion.send.plan.Peer;
-import io.aion.send.plan.PlainText;
+import io.aion.send.plan.PlainTextPolicy;
 import io.aion.send.protocol.DeviceRefusedException;
 import io.aion.send.protocol.OriginalProtocol;
 import io.aion.services.Device;
@@ -41,7 +41,7 @@ final class OriginalChannel implements AutoCloseable {
     private final DeviceSenderSettings settings;
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
-    private @Nullable ManagedChannel connected;
+    private @Nullable ManagedChannel connectedChannel;
     private int port;
 
     OriginalChannel(Peer peer, DeviceSenderSettings settings) {
@@ -55,17 +55,17 @@ final class OriginalChannel implements AutoCloseable {
      * connection on that port.
      */
     static boolean shouldProbe(Peer peer, IOException failure) {
-        boolean noConnection = failure instanceof ConnectException || failure instanceof SocketTimeoutException;
-        return peer.port() == Device.DEFAULT_AION_PORT || !noConnection;
+        boolean isConnectFailure = failure instanceof ConnectException || failure instanceof SocketTimeoutException;
+        return peer.port() == Device.DEFAULT_AION_PORT || !isConnectFailure;
     }
 
     /** Returns the ports to probe, the likeliest first: the port in services.yml, or else aion-core's defaults. */
-    static List<Integer> ports(Peer peer) {
+    static List<Integer> candidatePorts(Peer peer) {
         return peer.port() == Device.DEFAULT_AION_PORT ? OriginalProtocol.PORTS : List.of(peer.port());
     }
 
     /**
-     * Probes the {@link #ports} and connects.
+     * Probes the {@link #candidatePorts} and connects.
      *
      * @param wasOriginal whether the device ran aion-core before. If the Java AION answers now, the device was
      *     upgraded. The method then returns false instead of throwing an exception
@@ -74,20 +74,20 @@ final class OriginalChannel implements AutoCloseable {
      */
     boolean connect(boolean wasOriginal) throws IOException, InterruptedException {
         InetAddress address = InetAddress.getByName(peer.host());
-        if (!PlainText.refusal(address, settings.plainText()).isEmpty()) {
+        if (!PlainTextPolicy.refusalToSend(address, settings.allowsPlainText()).isEmpty()) {
             return false;
         }
-        List<Integer> ports = ports(peer);
-        List<Future<Empty>> answers = new ArrayList<>();
+        List<Integer> ports = candidatePorts(peer);
+        List<Future<Empty>> probeResults = new ArrayList<>();
         for (int candidate : ports) {
-            answers.add(probe(open(new InetSocketAddress(address, candidate)), settings.connectWithin()));
+            probeResults.add(probe(openChannel(new InetSocketAddress(address, candidate)), settings.connectTimeout()));
         }
         for (int i = 0; i < ports.size(); i++) {
-            if (isOriginal(answers.get(i), ports.get(i), wasOriginal)) {
+            if (isOriginal(probeResults.get(i), ports.get(i), wasOriginal)) {
                 port = ports.get(i);
-                connected = channels.get(i);
-                connected.notifyWhenStateChanged(ConnectivityState.READY, ended::countDown);
-                channels.stream().filter(channel -> channel != connected).forEach(ManagedChannel::shutdownNow);
+                connectedChannel = channels.get(i);
+                connectedChannel.notifyWhenStateChanged(ConnectivityState.READY, ended::countDown);
+                channels.stream().filter(channel -> channel != connectedChannel).forEach(ManagedChannel::shutdownNow);
                 return true;
             }
         }
@@ -97,10 +97,10 @@ final class OriginalChannel implements AutoCloseable {
     private Future<Empty> probe(ManagedChannel channel, Duration timeout) {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
         return ClientCalls.futureUnaryCall(
-                channel.newCall(OriginalProtocol.NOT_ORIGINAL, options), Empty.getDefaultInstance());
+                channel.newCall(OriginalProtocol.NATIVE_PROTOCOL_PROBE, options), Empty.getDefaultInstance());
     }
 
-    private synchronized ManagedChannel open(InetSocketAddress address) {
+    private synchronized ManagedChannel openChannel(InetSocketAddress address) {
         ManagedChannel channel = NettyChannelBuilder.forAddress(address)
                 .usePlaintext()
                 // Connect directly, ignoring any proxy settings.
@@ -116,10 +116,10 @@ final class OriginalChannel implements AutoCloseable {
     }
 
     /** Returns whether aion-core answered a probe. aion-core lacks the probed method, so it answers UNIMPLEMENTED. */
-    private static boolean isOriginal(Future<Empty> answer, int port, boolean wasOriginal)
+    private static boolean isOriginal(Future<Empty> probeResult, int port, boolean wasOriginal)
             throws DeviceRefusedException, InterruptedException {
         try {
-            answer.get();
+            probeResult.get();
         } catch (ExecutionException e) {
             return Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED;
         }
@@ -142,13 +142,13 @@ final class OriginalChannel implements AutoCloseable {
      * a vanished device would seem to succeed. The kanban would then move to the dead-letter queue instead of waiting.
      */
     BlockingClientCall<SendContext, UploadStatus> startCall() throws IOException, InterruptedException {
-        if (connected == null
+        if (connectedChannel == null
                 || ended.getCount() == 0
-                || !isOriginal(probe(connected, settings.silence()), port, true)) {
+                || !isOriginal(probe(connectedChannel, settings.idleTimeout()), port, true)) {
             throw new IOException("the connection has ended");
         }
         return ClientCalls.blockingClientStreamingCall(
-                connected, SendAnythingGrpc.getSendToOtherDevicesMethod(), CallOptions.DEFAULT);
+                connectedChannel, SendAnythingGrpc.getSendToOtherDevicesMethod(), CallOptions.DEFAULT);
     }
 
     /** Waits until the connection ends. The device must then be probed again, because it may have been upgraded. */

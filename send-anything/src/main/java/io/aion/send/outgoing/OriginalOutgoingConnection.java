@@ -38,10 +38,10 @@ final class OriginalOutgoingConnection implements AutoCloseable {
      * The initial backoff after a failed upload. Without it, a full disk on the other device would move a whole queue
      * to the dead-letter queue at once.
      */
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
 
     /** How long uploads may continue at shutdown. */
-    private static final Duration STOP_WAIT = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_GRACE_PERIOD = Duration.ofSeconds(5);
     /** A small prefetch keeps the next kanban ready. */
     private static final int PREFETCH = 4;
 
@@ -71,15 +71,15 @@ final class OriginalOutgoingConnection implements AutoCloseable {
         this.onAccepted = onAccepted;
     }
 
-    void begin() {
+    void startConsuming() {
         for (Peer.DeviceQueue queue : context.peer().queues()) {
-            Backoff backoff = new Backoff(FIRST_PAUSE, context.settings().longestPause(), 2);
-            readers.read(queue.queue(), PREFETCH, delivery -> send(queue, delivery, backoff));
+            Backoff backoff = new Backoff(INITIAL_BACKOFF, context.settings().maxBackoff(), 2);
+            readers.startConsuming(queue.queue(), PREFETCH, delivery -> send(queue, delivery, backoff));
         }
     }
 
     /** Returns why kanban are waiting, or an empty string. */
-    String fault() {
+    String waitReason() {
         return String.join("; ", new TreeMap<>(waitReasons).values());
     }
 
@@ -97,15 +97,15 @@ final class OriginalOutgoingConnection implements AutoCloseable {
      * Starts no more uploads, and closes the connection after the current ones. They are allowed to finish because an
      * aborted upload can't be repeated: aion-core delivers its kanban anyway.
      *
-     * @param stopping whether AION is shutting down, which aborts uploads after {@link #STOP_WAIT}
+     * @param isShuttingDown whether AION is shutting down, which aborts uploads after {@link #SHUTDOWN_GRACE_PERIOD}
      */
-    void finish(boolean stopping) {
+    void closeGracefully(boolean isShuttingDown) {
         readers.stop();
         ended.countDown();
         if (inFlight.isEmpty()) {
             channel.close();
-        } else if (stopping) {
-            CompletableFuture.delayedExecutor(STOP_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+        } else if (isShuttingDown) {
+            CompletableFuture.delayedExecutor(SHUTDOWN_GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(channel::close);
         }
     }
@@ -116,7 +116,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
      */
     private void send(Peer.DeviceQueue queue, Delivery delivery, Backoff backoff) {
         try {
-            String failure = settle(queue, delivery);
+            String failure = deliver(queue, delivery);
             if (failure.isEmpty()) {
                 backoff.reset();
             } else {
@@ -136,9 +136,9 @@ final class OriginalOutgoingConnection implements AutoCloseable {
      *
      * @return the error if the upload failed after it had started, and otherwise an empty string
      */
-    private String settle(Peer.DeviceQueue queue, Delivery delivery) throws InterruptedException {
+    private String deliver(Peer.DeviceQueue queue, Delivery delivery) throws InterruptedException {
         Transfer transfer = OutgoingTransfers.newTransfer(queue, delivery.trail(), context.clock());
-        OriginalUpload upload = new OriginalUpload(channel, context.settings().silence(), context.traffic(), transfer);
+        OriginalUpload upload = new OriginalUpload(channel, context.settings().idleTimeout(), context.traffic(), transfer);
         inFlight.add(delivery);
         try {
             checkNotEnded();
@@ -155,10 +155,10 @@ final class OriginalOutgoingConnection implements AutoCloseable {
         } catch (IOException e) {
             // Let the running uploads of other queues finish.
             firstFailure.compareAndSet(null, e.getMessage());
-            finish(false);
+            closeGracefully(false);
             delivery.requeue();
         } finally {
-            context.traffic().end(transfer);
+            context.traffic().remove(transfer);
             inFlight.remove(delivery);
             if (ended.getCount() == 0 && inFlight.isEmpty()) {
                 channel.close();
@@ -177,7 +177,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             throws IOException, UnsendableException, InterruptedException {
         Kanban kanban = delivery.kanban();
         List<Destination> targets =
-                Peer.nextServices(context.file().get(), queue, delivery.trail(), kanban.routingConnectionKey());
+                Peer.nextServices(context.servicesFile().get(), queue, delivery.trail(), kanban.routingConnectionKey());
         if (targets.isEmpty()) {
             throw new UnsendableException(
                     "it runs the original AION, which has to be told the next microservice; name that"
@@ -189,18 +189,18 @@ final class OriginalOutgoingConnection implements AutoCloseable {
         }
         KanbanCodec.checkGrpcNesting(kanban);
         if (!kanban.fileList().isEmpty()) {
-            context.traffic().begin(transfer);
+            context.traffic().add(transfer);
         }
         try (OriginalFileSender files =
-                OriginalFileSender.prepare(context.files().data(), kanban, delivery.trail())) {
-            transfer.setSize(files.files(), files.bytes());
+                OriginalFileSender.prepare(context.fileSources().dataFolder(), kanban, delivery.trail())) {
+            transfer.setSize(files.fileCount(), files.totalBytes());
             // Check again, because preparing the files includes hashing them, which can take long.
             checkNotEnded();
-            upload.send(targets.stream().map(target -> message(kanban, target)).toList(), files);
+            upload.send(targets.stream().map(target -> toMessage(kanban, target)).toList(), files);
         }
     }
 
-    private SendKanban message(Kanban kanban, Destination target) {
+    private SendKanban toMessage(Kanban kanban, Destination target) {
         return SendKanban.newBuilder()
                 .setDeviceName(context.peer().name())
                 .setDeviceAddr(context.peer().host())
@@ -216,7 +216,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
     public void close() {
         readers.stop();
         ended.countDown();
-        context.traffic().interrupt();
+        context.traffic().onDisconnected();
         channel.close();
         readers.close(() -> {});
     }

@@ -11,7 +11,7 @@ import io.aion.kanbanpb.devices.UploadStatusCode;
 import io.aion.send.files.OriginalFileSender;
 import io.aion.send.files.UnsendableException;
 import io.aion.send.protocol.OriginalProtocol;
-import io.aion.send.transfer.Traffic;
+import io.aion.send.transfer.DeviceTraffic;
 import io.aion.send.transfer.Transfer;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
@@ -40,18 +40,18 @@ final class OriginalUpload {
 
     private final OriginalChannel channel;
     private final Duration idleTimeout;
-    private final Traffic traffic;
+    private final DeviceTraffic traffic;
     private final Transfer transfer;
     private long sentBytes;
-    private boolean started;
-    private volatile boolean complete;
+    private boolean isStarted;
+    private volatile boolean isLastMessageSent;
 
     /**
      * Creates an upload.
      *
      * @param idleTimeout idle time after which the connection counts as lost
      */
-    OriginalUpload(OriginalChannel channel, Duration idleTimeout, Traffic traffic, Transfer transfer) {
+    OriginalUpload(OriginalChannel channel, Duration idleTimeout, DeviceTraffic traffic, Transfer transfer) {
         this.channel = channel;
         this.idleTimeout = idleTimeout;
         this.traffic = traffic;
@@ -60,7 +60,7 @@ final class OriginalUpload {
 
     /** Returns whether the first message has been sent. */
     boolean isStarted() {
-        return started;
+        return isStarted;
     }
 
     /**
@@ -73,7 +73,7 @@ final class OriginalUpload {
     void send(List<SendKanban> messages, OriginalFileSender files)
             throws IOException, UnsendableException, InterruptedException {
         for (SendKanban message : messages) {
-            if (pack(UploadRequestCode.SendingKanban, message).getSerializedSize() > OriginalProtocol.MAX_MESSAGE) {
+            if (pack(UploadRequestCode.SendingKanban, message).getSerializedSize() > OriginalProtocol.MAX_MESSAGE_BYTES) {
                 throw new UnsendableException(
                         "it runs the original AION, which takes 4 MiB at most for a kanban; put the data in a file and name it in fileList");
             }
@@ -84,12 +84,12 @@ final class OriginalUpload {
             }
         } catch (IOException | UnsendableException | IllegalStateException e) {
             // gRPC throws IllegalStateException for a write to a cancelled call.
-            String cancelled = transfer.cancelReason();
-            if (started) {
-                throw new UnsendableException((cancelled.isEmpty() ? e.getMessage() : cancelled) + DUPLICATE_WARNING);
+            String cancelReason = transfer.cancelReason();
+            if (isStarted) {
+                throw new UnsendableException((cancelReason.isEmpty() ? e.getMessage() : cancelReason) + DUPLICATE_WARNING);
             }
-            if (!cancelled.isEmpty()) {
-                throw new UnsendableException(cancelled);
+            if (!cancelReason.isEmpty()) {
+                throw new UnsendableException(cancelReason);
             }
             throw e;
         }
@@ -98,7 +98,7 @@ final class OriginalUpload {
     private void upload(
             BlockingClientCall<SendContext, UploadStatus> call, SendKanban message, OriginalFileSender files)
             throws IOException, UnsendableException, InterruptedException {
-        complete = false;
+        isLastMessageSent = false;
         sentBytes = 0;
         transfer.startAttempt(reason -> cancel(call, reason));
         try {
@@ -106,11 +106,11 @@ final class OriginalUpload {
                 throw new UnsendableException(transfer.cancelReason());
             }
             write(call, UploadRequestCode.SendingKanban, message);
-            started = true;
-            files.send((code, context) -> write(call, code, context));
-            complete = true;
+            isStarted = true;
+            files.send((code, content) -> write(call, code, content));
+            isLastMessageSent = true;
             call.halfClose();
-            checkAnswer(call, idleTimeout.plusSeconds(files.bytes() / DISK_BYTES_PER_SECOND));
+            checkAnswer(call, idleTimeout.plusSeconds(files.totalBytes() / DISK_BYTES_PER_SECOND));
         } finally {
             // Does nothing to a call that has ended.
             call.cancel("given up", null);
@@ -119,30 +119,30 @@ final class OriginalUpload {
 
     /** Cancels the call and returns true, unless its last message has been sent already. */
     private boolean cancel(BlockingClientCall<?, ?> call, String reason) {
-        if (complete) {
+        if (isLastMessageSent) {
             return false;
         }
         call.cancel(reason, null);
         return true;
     }
 
-    private static SendContext pack(UploadRequestCode code, Message context) {
+    private static SendContext pack(UploadRequestCode code, Message content) {
         return SendContext.newBuilder()
                 .setCode(code)
-                .setContext(Any.pack(context))
+                .setContext(Any.pack(content))
                 .build();
     }
 
-    private void write(BlockingClientCall<SendContext, UploadStatus> call, UploadRequestCode code, Message context)
+    private void write(BlockingClientCall<SendContext, UploadStatus> call, UploadRequestCode code, Message content)
             throws IOException, InterruptedException {
-        SendContext message = pack(code, context);
-        if (context instanceof Chunk chunk) {
+        SendContext message = pack(code, content);
+        if (content instanceof Chunk chunk) {
             // Wait until the rate limit has allowed the whole message, one slice at a time.
             for (int remaining = message.getSerializedSize(); remaining > 0; ) {
                 remaining -= traffic.acquireSlice(remaining);
             }
             sentBytes += chunk.getContext().size();
-            transfer.transferred(sentBytes);
+            transfer.transferredBytes(sentBytes);
         } else {
             traffic.acquireKanban(message.getSerializedSize());
         }
@@ -153,7 +153,7 @@ final class OriginalUpload {
                 throw new IOException("it answered before it had all files");
             }
         } catch (StatusException e) {
-            throw failure(e);
+            throw toIoException(e);
         } catch (TimeoutException e) {
             throw new IOException("it has taken nothing for " + idleTimeout.toSeconds() + " s", e);
         }
@@ -168,13 +168,13 @@ final class OriginalUpload {
                         + (answer == null || answer.getMessage().isEmpty() ? "no reason" : answer.getMessage()));
             }
         } catch (StatusException e) {
-            throw failure(e);
+            throw toIoException(e);
         } catch (TimeoutException e) {
             throw new IOException("no answer for " + timeout.toSeconds() + " s", e);
         }
     }
 
-    private static IOException failure(StatusException e) {
+    private static IOException toIoException(StatusException e) {
         return new IOException("the upload broke off (" + e.getMessage() + ")", e);
     }
 }

@@ -10,7 +10,7 @@ import io.aion.send.files.UnsendableException;
 import io.aion.send.plan.Peer;
 import io.aion.send.protocol.Frame;
 import io.aion.send.protocol.FrameSocket;
-import io.aion.send.protocol.MessageProperties;
+import io.aion.send.protocol.MessagePropertiesCodec;
 import io.aion.send.protocol.ProtocolViolationException;
 import java.io.IOException;
 import java.util.Map;
@@ -31,16 +31,16 @@ final class OutgoingConnection implements AutoCloseable {
 
     private final DeviceSenderContext context;
     private final FrameSocket socket;
-    private final OutgoingTransfers files;
+    private final OutgoingTransfers transfers;
     private final DeviceQueueReaders readers;
     private final Runnable onAccepted;
     private final Map<Long, UnansweredKanban> unanswered = new ConcurrentHashMap<>();
-    private final AtomicLong sequence = new AtomicLong();
+    private final AtomicLong lastSequence = new AtomicLong();
     private volatile boolean closed;
 
     /** A kanban in flight. The last three components are copied from the kanban, to avoid decoding it again. */
     private record UnansweredKanban(
-            Delivery delivery, QueueWindow window, int bytes, String key, boolean hasFiles, boolean hasDataPath) {}
+            Delivery delivery, QueueWindow window, int windowBytes, String connectionKey, boolean hasFiles, boolean hasDataPath) {}
 
     /** The flow control of one queue. It limits the unanswered bytes, and slows down a backlog of old kanban. */
     private static final class QueueWindow {
@@ -53,31 +53,31 @@ final class OutgoingConnection implements AutoCloseable {
          */
         private CompletableFuture<?> lastSend = CompletableFuture.completedFuture(null);
 
-        private QueueWindow(Peer.DeviceQueue queue, int bytes) {
+        private QueueWindow(Peer.DeviceQueue queue, int capacityBytes) {
             this.queue = queue;
-            freeBytes = new Semaphore(bytes);
+            freeBytes = new Semaphore(capacityBytes);
         }
     }
 
     /**
      * Wraps a connected socket.
      *
-     * @param files sends the files of kanban
+     * @param transfers sends the files of kanban
      * @param context provides the connection to RabbitMQ
      * @param onAccepted runs for each kanban that the other device has accepted
      */
-    OutgoingConnection(FrameSocket socket, OutgoingTransfers files, DeviceSenderContext context, Runnable onAccepted) {
+    OutgoingConnection(FrameSocket socket, OutgoingTransfers transfers, DeviceSenderContext context, Runnable onAccepted) {
         this.socket = socket;
-        this.files = files;
+        this.transfers = transfers;
         this.context = context;
         readers = new DeviceQueueReaders(context);
         this.onAccepted = onAccepted;
     }
 
-    void begin() {
+    void startConsuming() {
         for (Peer.DeviceQueue queue : context.peer().queues()) {
             QueueWindow window = new QueueWindow(queue, context.settings().windowBytes());
-            readers.read(queue.queue(), context.settings().window(), delivery -> send(window, delivery));
+            readers.startConsuming(queue.queue(), context.settings().window(), delivery -> send(window, delivery));
         }
     }
 
@@ -86,20 +86,20 @@ final class OutgoingConnection implements AutoCloseable {
         while (true) {
             switch (socket.receive()) {
                 case Frame.Accepted answer -> {
-                    UnansweredKanban sent = removeUnanswered(answer.sequence());
-                    if (sent != null) {
-                        Kanban withFiles = sent.hasFiles() ? sent.delivery().kanban() : null;
-                        sent.delivery().acknowledge();
-                        if (withFiles != null) {
-                            files.freePayloads(sent.window().queue, withFiles);
+                    UnansweredKanban kanban = removeUnanswered(answer.sequence());
+                    if (kanban != null) {
+                        Kanban kanbanWithFiles = kanban.hasFiles() ? kanban.delivery().kanban() : null;
+                        kanban.delivery().acknowledge();
+                        if (kanbanWithFiles != null) {
+                            transfers.freePayloads(kanban.window().queue, kanbanWithFiles);
                         }
                         onAccepted.run();
                     }
                 }
                 case Frame.Refused answer -> {
-                    UnansweredKanban sent = removeUnanswered(answer.sequence());
-                    if (sent != null) {
-                        deadLetter(sent, answer.reason());
+                    UnansweredKanban kanban = removeUnanswered(answer.sequence());
+                    if (kanban != null) {
+                        moveToDeadLetterQueue(kanban, answer.reason());
                     }
                 }
                 case Frame.Heartbeat() -> {}
@@ -109,16 +109,16 @@ final class OutgoingConnection implements AutoCloseable {
         }
     }
 
-    private @Nullable UnansweredKanban removeUnanswered(long number) {
-        UnansweredKanban sent = unanswered.remove(number);
-        if (sent != null) {
-            sent.window().freeBytes.release(sent.bytes());
+    private @Nullable UnansweredKanban removeUnanswered(long sequenceNumber) {
+        UnansweredKanban kanban = unanswered.remove(sequenceNumber);
+        if (kanban != null) {
+            kanban.window().freeBytes.release(kanban.windowBytes());
         }
-        return sent;
+        return kanban;
     }
 
-    private void deadLetter(UnansweredKanban sent, String reason) {
-        sent.delivery().deadLetter("not sent on to device '" + context.peer().name() + "': " + reason);
+    private void moveToDeadLetterQueue(UnansweredKanban kanban, String reason) {
+        kanban.delivery().deadLetter("not sent on to device '" + context.peer().name() + "': " + reason);
     }
 
     /**
@@ -126,29 +126,29 @@ final class OutgoingConnection implements AutoCloseable {
      * once the files are stored and the earlier kanban of its queue are sent.
      */
     private void send(QueueWindow window, Delivery delivery) {
-        String key = delivery.kanban().routingConnectionKey();
+        String connectionKey = delivery.kanban().routingConnectionKey();
         boolean hasFiles = hasFiles(delivery);
         boolean hasDataPath = !delivery.kanban().dataPath().isEmpty();
         int size = delivery.body().length;
         LockSupport.parkNanos(
-                window.pacer.delay(delivery.trail().sent(), Micros.now(context.clock()), System.nanoTime()));
+                window.pacer.nextDelayNanos(delivery.trail().sent(), Micros.now(context.clock()), System.nanoTime()));
         context.traffic().acquireKanban(size);
         // A kanban that is larger than the window takes all of it, instead of waiting forever.
-        int bytes = Math.min(size, context.settings().windowBytes());
-        window.freeBytes.acquireUninterruptibly(bytes);
-        long number = sequence.incrementAndGet();
-        unanswered.put(number, new UnansweredKanban(delivery, window, bytes, key, hasFiles, hasDataPath));
+        int windowBytes = Math.min(size, context.settings().windowBytes());
+        window.freeBytes.acquireUninterruptibly(windowBytes);
+        long sequenceNumber = lastSequence.incrementAndGet();
+        unanswered.put(sequenceNumber, new UnansweredKanban(delivery, window, windowBytes, connectionKey, hasFiles, hasDataPath));
         if (closed) {
-            requeue(number);
+            requeue(sequenceNumber);
             return;
         }
-        CompletableFuture<String> stored =
-                hasFiles ? files.send(window.queue, delivery) : CompletableFuture.completedFuture("");
-        if (stored.isDone() && window.lastSend.isDone()) {
-            send(number, stored);
+        CompletableFuture<String> filesStored =
+                hasFiles ? transfers.send(window.queue, delivery) : CompletableFuture.completedFuture("");
+        if (filesStored.isDone() && window.lastSend.isDone()) {
+            send(sequenceNumber, filesStored);
         } else {
-            window.lastSend = CompletableFuture.allOf(window.lastSend, stored.exceptionally(_ -> ""))
-                    .thenRun(() -> send(number, stored));
+            window.lastSend = CompletableFuture.allOf(window.lastSend, filesStored.exceptionally(_ -> ""))
+                    .thenRun(() -> send(sequenceNumber, filesStored));
         }
     }
 
@@ -161,38 +161,38 @@ final class OutgoingConnection implements AutoCloseable {
     /**
      * Sends a kanban whose file transfer has completed, or dead-letters it if the transfer has failed permanently.
      *
-     * @param stored holds the instance that owns the files on the other device, or an empty string if there are no
+     * @param filesStored holds the instance that owns the files on the other device, or an empty string if there are no
      *     files
      */
-    private void send(long number, CompletableFuture<String> stored) {
-        UnansweredKanban sent = unanswered.get(number);
-        if (sent == null) {
+    private void send(long sequenceNumber, CompletableFuture<String> filesStored) {
+        UnansweredKanban kanban = unanswered.get(sequenceNumber);
+        if (kanban == null) {
             return;
         }
-        switch (stored.isCompletedExceptionally() ? stored.exceptionNow() : null) {
+        switch (filesStored.isCompletedExceptionally() ? filesStored.exceptionNow() : null) {
             case null -> {
                 try {
-                    socket.send(message(number, sent, stored.join()));
+                    socket.send(toFrame(sequenceNumber, kanban, filesStored.join()));
                 } catch (IOException e) {
                     // The thread that reads the answers notices the closed socket, and requeues the unanswered kanban.
                     socket.close();
                 }
             }
             case UnsendableException refusal -> {
-                removeUnanswered(number);
-                deadLetter(sent, String.valueOf(refusal.getMessage()));
+                removeUnanswered(sequenceNumber);
+                moveToDeadLetterQueue(kanban, String.valueOf(refusal.getMessage()));
             }
             // The file connection failed. Closing returns the kanban to its queue.
             case Throwable _ -> socket.close();
         }
     }
 
-    private Frame.KanbanMessage message(long number, UnansweredKanban sent, String fileOwner) {
-        Peer.DeviceQueue queue = sent.window().queue;
-        Delivery delivery = sent.delivery();
+    private Frame.KanbanMessage toFrame(long sequenceNumber, UnansweredKanban kanban, String fileOwner) {
+        Peer.DeviceQueue queue = kanban.window().queue;
+        Delivery delivery = kanban.delivery();
         Trail trail = delivery.trail();
         // If the queue has no fixed target, the receiver derives the target from the sender and the connection key.
-        boolean byKey = queue.service().isEmpty();
+        boolean isRoutedByKey = queue.service().isEmpty();
         // If the message came without an ID, send the ID that was assigned when it was read, so that logs and traces
         // agree on both devices.
         var properties = delivery.hasMessageId()
@@ -202,35 +202,35 @@ final class OutgoingConnection implements AutoCloseable {
                         .messageId(trail.id())
                         .correlationId(trail.flow())
                         .build();
-        Map<String, @Nullable Object> packed = MessageProperties.pack(properties);
+        Map<String, @Nullable Object> packedProperties = MessagePropertiesCodec.pack(properties);
         // Mark a broadcast to the same microservice on several devices, so that each worker gives its copy a new ID.
-        long receivers =
-                InstanceRoutes.of(context.file().get())
-                        .destinations(trail.service(), sent.key(), Math.max(1, trail.number()))
+        long receiverCount =
+                InstanceRoutes.of(context.servicesFile().get())
+                        .destinations(trail.service(), kanban.connectionKey(), Math.max(1, trail.number()))
                         .stream()
                         .filter(target -> target.service().equals(queue.service()))
                         .count();
-        if (receivers > 1) {
-            MessageProperties.markAsCopy(packed);
+        if (receiverCount > 1) {
+            MessagePropertiesCodec.markAsCopy(packedProperties);
         }
         return new Frame.KanbanMessage(
-                number,
+                sequenceNumber,
                 queue.queue(),
-                byKey ? trail.service() : queue.service(),
-                byKey ? trail.number() : queue.number(),
-                byKey,
-                sent.key(),
-                packed,
+                isRoutedByKey ? trail.service() : queue.service(),
+                isRoutedByKey ? trail.number() : queue.instanceNumber(),
+                isRoutedByKey,
+                kanban.connectionKey(),
+                packedProperties,
                 delivery.body(),
                 // Whether the body has paths that the receiver must rewrite.
-                !delivery.isForeign() && (!fileOwner.isEmpty() || sent.hasDataPath()),
+                !delivery.isForeign() && (!fileOwner.isEmpty() || kanban.hasDataPath()),
                 fileOwner);
     }
 
-    private void requeue(long number) {
-        UnansweredKanban sent = removeUnanswered(number);
-        if (sent != null) {
-            sent.delivery().requeue();
+    private void requeue(long sequenceNumber) {
+        UnansweredKanban kanban = removeUnanswered(sequenceNumber);
+        if (kanban != null) {
+            kanban.delivery().requeue();
         }
     }
 
@@ -244,7 +244,7 @@ final class OutgoingConnection implements AutoCloseable {
         readers.stop();
         closed = true;
         socket.close();
-        files.close();
+        transfers.close();
         readers.close(() -> unanswered.keySet().forEach(this::requeue));
     }
 }

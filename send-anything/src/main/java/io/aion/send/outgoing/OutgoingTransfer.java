@@ -25,65 +25,65 @@ final class OutgoingTransfer {
     private final OutgoingTransfers transfers;
     private final Peer.DeviceQueue queue;
     private final Delivery delivery;
-    private final Transfer transfer;
+    private final Transfer progress;
     /**
      * Completes with the instance that owns the files on the other device, or an empty string if there are no files.
      */
-    private final CompletableFuture<String> stored;
+    private final CompletableFuture<String> filesStored;
 
     OutgoingTransfer(
             OutgoingTransfers transfers,
             Peer.DeviceQueue queue,
             Delivery delivery,
-            Transfer transfer,
-            CompletableFuture<String> stored) {
+            Transfer progress,
+            CompletableFuture<String> filesStored) {
         this.transfers = transfers;
         this.queue = queue;
         this.delivery = delivery;
-        this.transfer = transfer;
-        this.stored = stored;
+        this.progress = progress;
+        this.filesStored = filesStored;
     }
 
     /**
      * Retries until the files are stored or the transfer fails permanently. After a pipelined attempt, it returns
      * without waiting for the answer.
      *
-     * @param firstAttempt false if the other device may already have some of the chunks
+     * @param isFirstAttempt false if the other device may already have some of the chunks
      */
-    void run(boolean firstAttempt) {
+    void run(boolean isFirstAttempt) {
         Backoff backoff = transfers.newBackoff();
-        boolean fresh = firstAttempt;
+        boolean isPipelined = isFirstAttempt;
         try {
-            while (!stored.isDone()) {
-                String reason;
+            while (!filesStored.isDone()) {
+                String retryReason;
                 try (OutgoingFiles files =
-                        OutgoingFiles.list(transfers.sources().data(), delivery.kanban(), delivery.trail())) {
+                        OutgoingFiles.list(transfers.fileSources().dataFolder(), delivery.kanban(), delivery.trail())) {
                     if (files.isEmpty()) {
-                        stored.complete("");
+                        filesStored.complete("");
                         break;
                     }
-                    if (transfers.kanbanConnection().version() < Frame.WITH_FILES) {
+                    if (transfers.kanbanConnection().version() < Frame.FILES_SINCE_VERSION) {
                         throw new UnsendableException(
                                 "its AION takes no files yet; update it, then send the kanban again with"
                                         + " aionctl dead resend");
                     }
-                    transfer.setSize(files.files(), files.bytes());
-                    fresh &= files.bytes() <= FileConnections.SMALL_BYTES;
-                    FileConnection.Upload upload = send(files, fresh);
-                    if (fresh) {
+                    progress.setSize(files.fileCount(), files.totalBytes());
+                    isPipelined &= files.totalBytes() <= FileConnections.MAX_SMALL_TRANSFER_BYTES;
+                    FileConnection.Upload upload = send(files, isPipelined);
+                    if (isPipelined) {
                         upload.result.whenComplete(this::onAnswer);
                         return;
                     }
-                    reason = evaluate(upload.result.get());
+                    retryReason = processAnswer(upload.result.get());
                 } catch (FileConnection.ConnectionEndedException e) {
                     transfers.kanbanConnection().socket().close();
                     throw e;
                 } catch (IOException | CacheException e) {
-                    reason = e.getMessage() == null ? e.toString() : e.getMessage();
+                    retryReason = e.getMessage() == null ? e.toString() : e.getMessage();
                 }
-                fresh = false;
-                if (!stored.isDone()) {
-                    awaitRetry(backoff, reason);
+                isPipelined = false;
+                if (!filesStored.isDone()) {
+                    awaitRetry(backoff, retryReason);
                 }
             }
             transfers.clearWait(queue);
@@ -93,23 +93,23 @@ final class OutgoingTransfer {
             fail(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            stored.completeExceptionally(e);
+            filesStored.completeExceptionally(e);
         }
     }
 
     private void fail(Throwable reason) {
         transfers.clearWait(queue);
-        stored.completeExceptionally(reason);
+        filesStored.completeExceptionally(reason);
     }
 
     private void awaitRetry(Backoff backoff, String reason)
             throws IOException, UnsendableException, InterruptedException {
-        if (!transfer.cancelReason().isEmpty()) {
-            throw new UnsendableException(transfer.cancelReason());
+        if (!progress.cancelReason().isEmpty()) {
+            throw new UnsendableException(progress.cancelReason());
         }
-        transfer.waitReason(reason);
+        progress.waitReason(reason);
         transfers.reportWait(queue, delivery, reason);
-        transfer.awaitRetry(backoff.next());
+        progress.awaitRetry(backoff.next());
         if (transfers.isClosed()) {
             throw new IOException("the connection has ended");
         }
@@ -118,23 +118,23 @@ final class OutgoingTransfer {
     /** Handles the answer to a small transfer. A retry runs in parallel with the following transfers. */
     private void onAnswer(@Nullable Frame answer, @Nullable Throwable failure) {
         if (answer == null) {
-            stored.completeExceptionally(failure == null ? new IOException("no answer") : failure);
+            filesStored.completeExceptionally(failure == null ? new IOException("no answer") : failure);
             return;
         }
         try {
-            if (!evaluate(answer).isEmpty()) {
+            if (!processAnswer(answer).isEmpty()) {
                 Thread.ofVirtual().name("retry-files").start(() -> run(false));
             }
         } catch (UnsendableException e) {
-            stored.completeExceptionally(e);
+            filesStored.completeExceptionally(e);
         }
     }
 
     /** Processes an answer. Returns the reason to retry, or an empty string if the files are stored. */
-    private String evaluate(Frame answer) throws UnsendableException {
+    private String processAnswer(Frame answer) throws UnsendableException {
         return switch (answer) {
             case Frame.Stored confirmation -> {
-                stored.complete(confirmation.owner());
+                filesStored.complete(confirmation.owner());
                 yield "";
             }
             case Frame.Refused refused -> throw new UnsendableException(refused.reason());
@@ -147,43 +147,43 @@ final class OutgoingTransfer {
      * Offers the files and sends the missing chunks. Sends no chunks if the receiver answers the offer with a final
      * result.
      */
-    private FileConnection.Upload send(OutgoingFiles files, boolean fresh)
+    private FileConnection.Upload send(OutgoingFiles files, boolean isPipelined)
             throws IOException, UnsendableException, InterruptedException, ExecutionException {
-        FileConnection connection = transfers.connections().forSize(files.bytes());
+        FileConnection connection = transfers.connections().forSize(files.totalBytes());
         FileConnection.Upload upload = connection.begin();
-        transfer.startAttempt(reason -> connection.cancel(upload, reason));
+        progress.startAttempt(reason -> connection.cancel(upload, reason));
         connection.send(new Frame.Offer(
-                upload.number,
+                upload.transferNumber,
                 queue.queue(),
-                OutgoingTransfers.service(queue, delivery.trail()),
-                OutgoingTransfers.number(queue, delivery.trail()),
+                OutgoingTransfers.routingService(queue, delivery.trail()),
+                OutgoingTransfers.routingInstanceNumber(queue, delivery.trail()),
                 queue.service().isEmpty(),
                 delivery.kanban().routingConnectionKey(),
                 delivery.trail().id(),
                 files.fingerprint(),
-                files.bytes(),
-                fresh,
+                files.totalBytes(),
+                isPipelined,
                 delivery.trail().flow(),
-                files.files()));
-        long from = 0;
-        if (!fresh) {
+                files.fileCount()));
+        long firstChunk = 0;
+        if (!isPipelined) {
             Object answer =
-                    CompletableFuture.anyOf(upload.firstChunk, upload.result).get();
-            if (!(answer instanceof Long chunk)) {
+                    CompletableFuture.anyOf(upload.firstMissingChunk, upload.result).get();
+            if (!(answer instanceof Long chunkNumber)) {
                 return upload;
             }
-            from = chunk;
-            transfers.reportResume(delivery.trail().id(), from);
+            firstChunk = chunkNumber;
+            transfers.reportResume(delivery.trail().id(), firstChunk);
         }
-        transfer.waitReason("");
+        progress.waitReason("");
         ChunkFrame chunk = transfers.acquireChunk();
-        try (ChunkPacker packer = new ChunkPacker(files, transfers.payloads(queue))) {
+        try (ChunkPacker packer = new ChunkPacker(files, transfers.payloadsFor(queue))) {
             // If the transfer was cancelled between attempts, it is withdrawn only now, after the offer. The offer
             // tells the peer which files to delete.
-            if (!transfer.cancelReason().isEmpty()) {
-                throw new UnsendableException(transfer.cancelReason());
+            if (!progress.cancelReason().isEmpty()) {
+                throw new UnsendableException(progress.cancelReason());
             }
-            if (!packer.skipTo(from, chunk)) {
+            if (!packer.skipTo(firstChunk, chunk)) {
                 throw new UnsendableException("the other device has more of its files than there are");
             }
             send(connection, upload, packer, chunk);
@@ -201,15 +201,15 @@ final class OutgoingTransfer {
     /** Sends the remaining chunks, followed by the end marker. Stops early if the transfer has a result already. */
     private void send(FileConnection connection, FileConnection.Upload upload, ChunkPacker packer, ChunkFrame chunk)
             throws IOException, UnsendableException {
-        transfer.transferred(packer.bytes());
+        progress.transferredBytes(packer.byteCount());
         while (!upload.result.isDone()) {
             if (!packer.pack(chunk)) {
-                connection.send(new Frame.Sent(upload.number, packer.chunks()));
+                connection.send(new Frame.Sent(upload.transferNumber, packer.chunkCount()));
                 return;
             }
-            chunk.seal(upload.number, packer.chunks() - 1);
+            chunk.seal(upload.transferNumber, packer.chunkCount() - 1);
             connection.send(chunk);
-            transfer.transferred(packer.bytes());
+            progress.transferredBytes(packer.byteCount());
         }
     }
 }

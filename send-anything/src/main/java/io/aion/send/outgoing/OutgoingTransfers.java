@@ -36,21 +36,21 @@ final class OutgoingTransfers implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutgoingTransfers.class);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
 
     /**
      * The locations of files and payloads.
      *
-     * @param data the folder {@code AION_HOME/Data}
+     * @param dataFolder the folder {@code AION_HOME/Data}
      * @param home {@code AION_HOME}
      * @param cache the payload cache, which its creator closes
      */
-    record FileSources(Path data, Path home, Cache cache) {}
+    record FileSources(Path dataFolder, Path home, Cache cache) {}
 
     private final DeviceSenderContext context;
     private final DeviceConnection kanbanConnection;
     private final ObjLongConsumer<String> onResume;
-    private final Map<Peer.DeviceQueue, Payloads> payloads = new ConcurrentHashMap<>();
+    private final Map<Peer.DeviceQueue, Payloads> payloadsByQueue = new ConcurrentHashMap<>();
     /** The reason why each queue is waiting although the device is connected. */
     private final Map<String, String> waitReasons = new ConcurrentHashMap<>();
 
@@ -78,7 +78,7 @@ final class OutgoingTransfers implements AutoCloseable {
     }
 
     /** Returns why file transfers are waiting, or an empty string. */
-    String fault() {
+    String waitReason() {
         return String.join("; ", new TreeMap<>(waitReasons).values());
     }
 
@@ -91,35 +91,35 @@ final class OutgoingTransfers implements AutoCloseable {
      *     another exception if the connection has ended
      */
     CompletableFuture<String> send(Peer.DeviceQueue queue, Delivery delivery) {
-        CompletableFuture<String> stored = new CompletableFuture<>();
+        CompletableFuture<String> filesStored = new CompletableFuture<>();
 
         Transfer transfer = newTransfer(queue, delivery.trail(), context.clock());
-        context.traffic().begin(transfer);
-        stored.whenComplete((_, failure) -> {
+        context.traffic().add(transfer);
+        filesStored.whenComplete((_, failure) -> {
             // An interrupted transfer stays listed, because it will resume.
             if (failure == null || failure instanceof UnsendableException) {
-                context.traffic().end(transfer);
+                context.traffic().remove(transfer);
             }
         });
-        new OutgoingTransfer(this, queue, delivery, transfer, stored).run(!delivery.isRedelivered());
-        return stored;
+        new OutgoingTransfer(this, queue, delivery, transfer, filesStored).run(!delivery.isRedelivered());
+        return filesStored;
     }
 
     /** Creates the progress entry for a transfer that starts now. */
     static Transfer newTransfer(Peer.DeviceQueue queue, Trail trail, Clock clock) {
         return new Transfer(new Transfer.Identity(
                 // True marks the transfer as outgoing.
-                trail.id(), trail.flow(), service(queue, trail), number(queue, trail), true, clock.instant()));
+                trail.id(), trail.flow(), routingService(queue, trail), routingInstanceNumber(queue, trail), true, clock.instant()));
     }
 
     /** Returns the target microservice, or the sending one if the receiver derives the target from it. */
-    static String service(Peer.DeviceQueue queue, Trail trail) {
+    static String routingService(Peer.DeviceQueue queue, Trail trail) {
         return queue.service().isEmpty() ? trail.service() : queue.service();
     }
 
-    /** Returns the instance number that belongs to {@link #service}. */
-    static int number(Peer.DeviceQueue queue, Trail trail) {
-        return queue.service().isEmpty() ? trail.number() : queue.number();
+    /** Returns the instance number that belongs to {@link #routingService}. */
+    static int routingInstanceNumber(Peer.DeviceQueue queue, Trail trail) {
+        return queue.service().isEmpty() ? trail.number() : queue.instanceNumber();
     }
 
     /** Records why a queue's transfer is waiting, and logs the first reason. */
@@ -138,8 +138,8 @@ final class OutgoingTransfers implements AutoCloseable {
         waitReasons.remove(queue.queue());
     }
 
-    FileSources sources() {
-        return context.files();
+    FileSources fileSources() {
+        return context.fileSources();
     }
 
     FileConnections connections() {
@@ -152,7 +152,7 @@ final class OutgoingTransfers implements AutoCloseable {
 
     /** Creates the backoff for the retries of one transfer. */
     Backoff newBackoff() {
-        return new Backoff(FIRST_PAUSE, context.settings().longestPause(), 2);
+        return new Backoff(INITIAL_BACKOFF, context.settings().maxBackoff(), 2);
     }
 
     boolean isClosed() {
@@ -160,8 +160,8 @@ final class OutgoingTransfers implements AutoCloseable {
     }
 
     /** Reports how many chunks of a kanban's files the other device has. */
-    void reportResume(String kanban, long chunks) {
-        onResume.accept(kanban, chunks);
+    void reportResume(String kanbanId, long chunkCount) {
+        onResume.accept(kanbanId, chunkCount);
     }
 
     /** Takes a chunk buffer from the pool. Return it with {@link #releaseChunk}. */
@@ -175,13 +175,13 @@ final class OutgoingTransfers implements AutoCloseable {
     }
 
     /** Returns the object that reads and frees payloads on behalf of the target microservice. */
-    Payloads payloads(Peer.DeviceQueue queue) {
-        return payloads.computeIfAbsent(queue, _ -> {
-            String reader = queue.service().isEmpty() ? "" : queue.service() + "_" + queue.number();
+    Payloads payloadsFor(Peer.DeviceQueue queue) {
+        return payloadsByQueue.computeIfAbsent(queue, _ -> {
+            String readerInstance = queue.service().isEmpty() ? "" : queue.service() + "_" + queue.instanceNumber();
             return new Payloads(
-                    reader + "@" + context.peer().name(),
-                    sources().home(),
-                    sources().cache(),
+                    readerInstance + "@" + context.peer().name(),
+                    fileSources().home(),
+                    fileSources().cache(),
                     CacheSettings.NONE,
                     context.clock());
         });
@@ -190,15 +190,15 @@ final class OutgoingTransfers implements AutoCloseable {
     /** Frees the local payloads of a kanban that the other device has accepted. */
     void freePayloads(Peer.DeviceQueue queue, Kanban kanban) {
         if (Payloads.handedOn(kanban) != null) {
-            payloads(queue).free(Payloads.unused(kanban, List.of()));
+            payloadsFor(queue).free(Payloads.unused(kanban, List.of()));
         }
     }
 
     @Override
     public void close() {
         closed = true;
-        context.traffic().interrupt();
+        context.traffic().onDisconnected();
         connections.close();
-        payloads.values().forEach(Payloads::close);
+        payloadsByQueue.values().forEach(Payloads::close);
     }
 }

@@ -27,11 +27,11 @@ final class PauseSwitch {
     }
 
     /** Pauses or resumes, and returns whether the state changed. */
-    synchronized boolean pause(boolean value) {
-        boolean changed = paused != value;
-        paused = value;
+    synchronized boolean setPaused(boolean shouldPause) {
+        boolean hasChanged = paused != shouldPause;
+        paused = shouldPause;
         notifyAll();
-        return changed;
+        return hasChanged;
     }
 
     synchronized void close() {

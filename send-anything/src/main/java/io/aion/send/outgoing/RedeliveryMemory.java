@@ -5,7 +5,7 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.programs.ContentHash;
-import io.aion.send.protocol.MessageProperties;
+import io.aion.send.protocol.MessagePropertiesCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -34,12 +34,12 @@ final class RedeliveryMemory {
     private static final int MAX_ASSIGNED_IDS = 10_000;
 
     /** The content hash of each requeued kanban, by assigned ID. */
-    private final Map<String, String> assignedIds = new LinkedHashMap<>();
+    private final Map<String, String> contentHashById = new LinkedHashMap<>();
 
     /** The most recently acknowledged IDs of each queue, oldest first. */
-    private final Map<String, SequencedSet<String>> accepted = new HashMap<>();
+    private final Map<String, SequencedSet<String>> acceptedIdsByQueue = new HashMap<>();
 
-    private final int maxPerQueue;
+    private final int maxAcceptedIdsPerQueue;
 
     /**
      * Creates an empty memory.
@@ -49,14 +49,14 @@ final class RedeliveryMemory {
     RedeliveryMemory(int window) {
         // A kanban whose acknowledgement was lost still takes up a place in the window. At most one more window of
         // kanban can therefore follow it, so two windows of IDs are enough.
-        maxPerQueue = 2 * window;
+        maxAcceptedIdsPerQueue = 2 * window;
     }
 
     /**
      * Passes a kanban to the consumer. If the other device has already accepted the kanban, it is only acknowledged.
      */
     void deliver(String queue, Delivery delivery, Consumer<Delivery> consumer) {
-        Delivery tracked = new TrackedDelivery(this, queue, delivery, trail(queue, delivery));
+        Delivery tracked = new TrackedDelivery(this, queue, delivery, trailWithStableId(queue, delivery));
         if (delivery.isRedelivered() && wasAccepted(queue, delivery.trail().id())) {
             tracked.acknowledge();
         } else {
@@ -65,13 +65,13 @@ final class RedeliveryMemory {
     }
 
     private synchronized boolean wasAccepted(String queue, String id) {
-        return accepted.containsKey(queue) && accepted.get(queue).contains(id);
+        return acceptedIdsByQueue.containsKey(queue) && acceptedIdsByQueue.get(queue).contains(id);
     }
 
     private synchronized void rememberAccepted(String queue, String id) {
-        SequencedSet<String> ids = accepted.computeIfAbsent(queue, _ -> new LinkedHashSet<>());
+        SequencedSet<String> ids = acceptedIdsByQueue.computeIfAbsent(queue, _ -> new LinkedHashSet<>());
         ids.addLast(id);
-        if (ids.size() > maxPerQueue) {
+        if (ids.size() > maxAcceptedIdsPerQueue) {
             ids.removeFirst();
         }
     }
@@ -85,7 +85,7 @@ final class RedeliveryMemory {
      * Returns the kanban's trail (its ID, origin and times). If AION assigned an ID during an earlier delivery, the
      * trail has that ID again.
      */
-    private Trail trail(String queue, Delivery delivery) {
+    private Trail trailWithStableId(String queue, Delivery delivery) {
         Trail trail = delivery.trail();
         String earlierId = needsStableId(delivery) && delivery.isRedelivered() ? reclaimId(queue, delivery) : "";
         if (!earlierId.isEmpty()) {
@@ -105,14 +105,14 @@ final class RedeliveryMemory {
 
     /** Removes and returns an ID that was assigned to identical content, or an empty string if there is none. */
     private synchronized String reclaimId(String queue, Delivery delivery) {
-        if (assignedIds.isEmpty()) {
+        if (contentHashById.isEmpty()) {
             return "";
         }
-        String content = contentHash(queue, delivery);
-        for (Iterator<Map.Entry<String, String>> all = assignedIds.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<String, String> entry = all.next();
-            if (entry.getValue().equals(content)) {
-                all.remove();
+        String hash = contentHash(queue, delivery);
+        for (Iterator<Map.Entry<String, String>> iterator = contentHashById.entrySet().iterator(); iterator.hasNext(); ) {
+            Map.Entry<String, String> entry = iterator.next();
+            if (entry.getValue().equals(hash)) {
+                iterator.remove();
                 return entry.getKey();
             }
         }
@@ -120,73 +120,73 @@ final class RedeliveryMemory {
     }
 
     private synchronized void rememberId(String id, String queue, Delivery delivery) {
-        if (assignedIds.size() >= MAX_ASSIGNED_IDS) {
-            assignedIds.remove(assignedIds.keySet().iterator().next());
+        if (contentHashById.size() >= MAX_ASSIGNED_IDS) {
+            contentHashById.remove(contentHashById.keySet().iterator().next());
         }
-        assignedIds.put(id, contentHash(queue, delivery));
+        contentHashById.put(id, contentHash(queue, delivery));
     }
 
     private static String contentHash(String queue, Delivery delivery) {
-        String all =
-                queue + '\0' + MessageProperties.pack(delivery.properties()) + '\0' + ContentHash.of(delivery.body());
-        return ContentHash.of(all.getBytes(StandardCharsets.UTF_8));
+        String hashInput =
+                queue + '\0' + MessagePropertiesCodec.pack(delivery.properties()) + '\0' + ContentHash.of(delivery.body());
+        return ContentHash.of(hashInput.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
      * A delivery that tells the memory when it is acknowledged or requeued.
      *
-     * @param came the delivery from RabbitMQ
+     * @param delegate the delivery from RabbitMQ
      */
-    private record TrackedDelivery(RedeliveryMemory memory, String queue, Delivery came, Trail trail)
+    private record TrackedDelivery(RedeliveryMemory memory, String queue, Delivery delegate, Trail trail)
             implements Delivery {
 
         @Override
         public Kanban kanban() {
-            return came.kanban();
+            return delegate.kanban();
         }
 
         @Override
         public boolean isForeign() {
-            return came.isForeign();
+            return delegate.isForeign();
         }
 
         @Override
         public boolean isRedelivered() {
-            return came.isRedelivered();
+            return delegate.isRedelivered();
         }
 
         @Override
         public int instanceNumber() {
-            return came.instanceNumber();
+            return delegate.instanceNumber();
         }
 
         @Override
         public byte[] body() {
-            return came.body();
+            return delegate.body();
         }
 
         @Override
         public AMQP.BasicProperties properties() {
-            return came.properties();
+            return delegate.properties();
         }
 
         @Override
         public void acknowledge() {
             memory.rememberAccepted(queue, trail.id());
-            came.acknowledge();
+            delegate.acknowledge();
         }
 
         @Override
         public void deadLetter(String reason) {
-            came.deadLetter(reason);
+            delegate.deadLetter(reason);
         }
 
         @Override
         public void requeue() {
-            if (needsStableId(came)) {
-                memory.rememberId(trail.id(), queue, came);
+            if (needsStableId(delegate)) {
+                memory.rememberId(trail.id(), queue, delegate);
             }
-            came.requeue();
+            delegate.requeue();
         }
     }
 }

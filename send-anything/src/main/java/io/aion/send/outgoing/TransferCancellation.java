@@ -15,34 +15,34 @@ import java.util.concurrent.locks.ReentrantLock;
  * Cancels transfers to one device. The cancelled kanban moves to the dead-letter queue, and the following kanban keep
  * their order.
  *
- * @param reading the lock that is held while the queues are consumed
+ * @param queueLock the lock that is held while the queues are consumed
  */
-record TransferCancellation(DeviceSenderContext context, ReentrantLock reading) {
+record TransferCancellation(DeviceSenderContext context, ReentrantLock queueLock) {
 
-    private static final String REASON = "cancelled by a person; 'aionctl dead resend' sends it again";
+    private static final String CANCEL_REASON = "cancelled by a person; 'aionctl dead resend' sends it again";
     /**
      * How long to search the queues for the kanban. RabbitMQ delivers the head of a queue in milliseconds, unless this
      * device is busy.
      */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(3);
 
-    CancelResult cancel(String kanban) throws InterruptedException {
-        Optional<Transfer> transfer = context.traffic().findOutgoing(kanban);
+    CancelResult cancel(String kanbanId) throws InterruptedException {
+        Optional<Transfer> transfer = context.traffic().findOutgoing(kanbanId);
         if (transfer.isPresent() && !transfer.get().isInterrupted()) {
-            return transfer.get().cancel(REASON) ? CancelResult.DONE : CancelResult.TOO_LATE;
+            return transfer.get().cancel(CANCEL_REASON) ? CancelResult.DONE : CancelResult.TOO_LATE;
         }
         // The kanban may still be in its queue. The queues can be searched only while no connection consumes them.
-        if (!reading.tryLock(1, TimeUnit.SECONDS)) {
+        if (!queueLock.tryLock(1, TimeUnit.SECONDS)) {
             return CancelResult.UNKNOWN;
         }
         try {
-            if (!deadLetter(kanban)) {
+            if (!findAndDeadLetter(kanbanId)) {
                 return CancelResult.UNKNOWN;
             }
-            transfer.ifPresent(context.traffic()::end);
+            transfer.ifPresent(context.traffic()::remove);
             return CancelResult.DONE;
         } finally {
-            reading.unlock();
+            queueLock.unlock();
         }
     }
 
@@ -52,24 +52,24 @@ record TransferCancellation(DeviceSenderContext context, ReentrantLock reading) 
      *
      * @return whether the kanban was found
      */
-    private boolean deadLetter(String kanban) throws InterruptedException {
+    private boolean findAndDeadLetter(String kanbanId) throws InterruptedException {
         CountDownLatch found = new CountDownLatch(1);
-        Queue<Delivery> others = new ConcurrentLinkedQueue<>();
+        Queue<Delivery> otherDeliveries = new ConcurrentLinkedQueue<>();
         DeviceQueueReaders readers = new DeviceQueueReaders(context);
         for (Peer.DeviceQueue queue : context.peer().queues()) {
-            readers.read(queue.queue(), context.settings().window(), delivery -> {
-                if (delivery.trail().id().equals(kanban)) {
-                    delivery.deadLetter("not sent on to device '" + context.peer().name() + "': " + REASON);
+            readers.startConsuming(queue.queue(), context.settings().window(), delivery -> {
+                if (delivery.trail().id().equals(kanbanId)) {
+                    delivery.deadLetter("not sent on to device '" + context.peer().name() + "': " + CANCEL_REASON);
                     found.countDown();
                 } else {
-                    others.add(delivery);
+                    otherDeliveries.add(delivery);
                 }
             });
         }
         try {
-            return found.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return found.await(SEARCH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
-            readers.close(() -> others.forEach(Delivery::requeue));
+            readers.close(() -> otherDeliveries.forEach(Delivery::requeue));
         }
     }
 }

@@ -21,17 +21,17 @@ public sealed interface IncomingRoute {
      * Delivers directly to a microservice. The caller must also copy the kanban to the log.
      *
      * @param target the input of the receiving instance
-     * @param owner the folder name of that instance, {@code <service>_<number>}
+     * @param folderName the folder name of that instance, {@code <service>_<number>}
      */
-    record Direct(PublishTarget target, String owner) implements IncomingRoute {}
+    record Direct(PublishTarget target, String folderName) implements IncomingRoute {}
 
     /**
      * Routes the kanban as an output of the local microservice that has the same name as its producer.
      *
      * @param target that microservice's output exchange, which also feeds the log
-     * @param owner the folder name of that microservice's instance
+     * @param folderName the folder name of that microservice's instance
      */
-    record Finished(PublishTarget target, String owner) implements IncomingRoute {}
+    record AsOutput(PublishTarget target, String folderName) implements IncomingRoute {}
 
     /**
      * The kanban cannot be routed.
@@ -43,48 +43,48 @@ public sealed interface IncomingRoute {
     /**
      * The addressing that the sending device provides.
      *
-     * @param service the target microservice, or the producing one if {@code byKey} is set
-     * @param number the instance number of that microservice
-     * @param byKey whether the receiver derives the target from the producer and the connection key
+     * @param service the target microservice, or the producing one if {@code routedByKey} is set
+     * @param instanceNumber the instance number of that microservice
+     * @param routedByKey whether the receiver derives the target from the producer and the connection key
      * @param connectionKey the kanban's connection key
      */
-    record Address(String service, int number, boolean byKey, String connectionKey) {}
+    record Address(String service, int instanceNumber, boolean routedByKey, String connectionKey) {}
 
     /**
      * Determines the route without checking permissions.
      *
      * @param file this device's services.yml
-     * @param ownName this device's name
+     * @param ownDevice this device's name
      */
-    static IncomingRoute of(ServicesFile file, String ownName, Address address) {
+    static IncomingRoute of(ServicesFile file, String ownDevice, Address address) {
         if (isErasure(address)) {
             return new Direct(PublishTarget.forQueue(Names.ERASURES_QUEUE), Names.ERASURES_QUEUE);
         }
-        return address.byKey() ? bySender(file, ownName, address) : toService(file, ownName, address);
+        return address.routedByKey() ? routeByKey(file, ownDevice, address) : routeToTarget(file, ownDevice, address);
     }
 
     /**
      * Determines the route, and checks the sender's permissions.
      *
-     * @param from the name under which this device knows the sending device
+     * @param sendingDevice the name under which this device knows the sending device
      */
-    static IncomingRoute of(ServicesFile file, String ownName, Address address, String from, Permits permits) {
-        IncomingRoute route = of(file, ownName, address);
+    static IncomingRoute of(ServicesFile file, String ownDevice, Address address, String sendingDevice, Permits permits) {
+        IncomingRoute route = of(file, ownDevice, address);
         // An erasure needs no permission: only the devices that handled a kanban know its ID.
         if (route instanceof Refused || isErasure(address)) {
             return route;
         }
-        List<String> denied = permits.denied(from, receivers(file, address));
-        return denied.isEmpty()
+        List<String> deniedServices = permits.deniedServices(sendingDevice, receivers(file, address));
+        return deniedServices.isEmpty()
                 ? route
-                : new Refused("device '" + ownName + "' does not let '" + from + "' send to '"
-                        + String.join("', '", denied) + "'; to allow it, run there: aionctl device allow " + from + " "
-                        + String.join(" ", denied));
+                : new Refused("device '" + ownDevice + "' does not let '" + sendingDevice + "' send to '"
+                        + String.join("', '", deniedServices) + "'; to allow it, run there: aionctl device allow " + sendingDevice + " "
+                        + String.join(" ", deniedServices));
     }
 
     /** Returns whether the message is an erasure: a notice to delete the kanban with certain IDs. */
     private static boolean isErasure(Address address) {
-        return address.byKey() && address.service().equals(Names.ERASURES_QUEUE);
+        return address.routedByKey() && address.service().equals(Names.ERASURES_QUEUE);
     }
 
     /**
@@ -93,49 +93,49 @@ public sealed interface IncomingRoute {
      */
     private static List<String> receivers(ServicesFile file, Address address) {
         Microservice service = file.microservices().get(address.service());
-        if (service == null || !address.byKey()) {
+        if (service == null || !address.routedByKey()) {
             return List.of(address.service());
         }
-        List<String> next =
+        List<String> nextServices =
                 InstanceRoutes.of(file)
-                        .destinations(service.name(), address.connectionKey(), number(address, service))
+                        .destinations(service.name(), address.connectionKey(), localInstanceNumber(address, service))
                         .stream()
                         .map(Destination::service)
                         .distinct()
                         .toList();
-        return next.isEmpty() ? List.of(service.name()) : next;
+        return nextServices.isEmpty() ? List.of(service.name()) : nextServices;
     }
 
-    private static IncomingRoute toService(ServicesFile file, String ownName, Address address) {
+    private static IncomingRoute routeToTarget(ServicesFile file, String ownDevice, Address address) {
         Microservice service = file.microservices().get(address.service());
         if (service == null) {
-            return new Refused("device '" + ownName + "' has no microservice '" + address.service()
+            return new Refused("device '" + ownDevice + "' has no microservice '" + address.service()
                     + "'; add it to services.yml there, or correct its name in nextService here");
         }
         if (!service.hasQueue()) {
-            return new Refused("microservice '" + address.service() + "' of device '" + ownName
+            return new Refused("microservice '" + address.service() + "' of device '" + ownDevice
                     + "' takes no kanban; remove withoutKanban in services.yml there");
         }
-        int number = number(address, service);
-        return new Direct(PublishTarget.forInstance(service.name(), number), owner(service, number));
+        int number = localInstanceNumber(address, service);
+        return new Direct(PublishTarget.forInstance(service.name(), number), folderName(service, number));
     }
 
-    private static IncomingRoute bySender(ServicesFile file, String ownName, Address address) {
-        Microservice sender = file.microservices().get(address.service());
-        if (sender == null || !InstanceRoutes.publishes(sender)) {
-            return new Refused("device '" + ownName + "' does not know where kanban of '" + address.service()
+    private static IncomingRoute routeByKey(ServicesFile file, String ownDevice, Address address) {
+        Microservice producer = file.microservices().get(address.service());
+        if (producer == null || !InstanceRoutes.publishes(producer)) {
+            return new Refused("device '" + ownDevice + "' does not know where kanban of '" + address.service()
                     + "' go on; add '" + address.service() + "' with its nextService to services.yml there");
         }
-        int number = number(address, sender);
-        return new Finished(PublishTarget.onAfterExchange(sender.name(), address.connectionKey(), number), owner(sender, number));
+        int number = localInstanceNumber(address, producer);
+        return new AsOutput(PublishTarget.onAfterExchange(producer.name(), address.connectionKey(), number), folderName(producer, number));
     }
 
-    private static String owner(Microservice service, int number) {
+    private static String folderName(Microservice service, int number) {
         return service.name() + "_" + number;
     }
 
     /** Returns the local instance number. It wraps around if the microservice has fewer instances on this device. */
-    private static int number(Address address, Microservice service) {
-        return InstanceNumbers.sameOrWrapped(Math.max(1, address.number()), service.scale());
+    private static int localInstanceNumber(Address address, Microservice service) {
+        return InstanceNumbers.sameOrWrapped(Math.max(1, address.instanceNumber()), service.scale());
     }
 }

@@ -37,10 +37,10 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      *
      * @param queue the queue name
      * @param service the target microservice; empty if the receiver derives it from sender and connection key
-     * @param number the target's instance number, derived from that of the sending instance; 0 if {@code service} is
+     * @param instanceNumber the target's instance number, derived from that of the sending instance; 0 if {@code service} is
      *     empty
      */
-    public record DeviceQueue(String queue, String service, int number) {}
+    public record DeviceQueue(String queue, String service, int instanceNumber) {}
 
     /**
      * Resolves the targets of a kanban for a device that runs aion-core, the original AION. Such a device does not
@@ -49,13 +49,13 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      * @param file this device's services.yml
      * @param deviceQueue the queue that held the kanban
      * @param trail identifies the sending microservice
-     * @param key the connection key
+     * @param connectionKey the connection key
      * @return the target microservices; empty if the file defines none
      */
-    public static List<Destination> nextServices(ServicesFile file, DeviceQueue deviceQueue, Trail trail, String key) {
+    public static List<Destination> nextServices(ServicesFile file, DeviceQueue deviceQueue, Trail trail, String connectionKey) {
         return deviceQueue.service().isEmpty()
-                ? InstanceRoutes.of(file).destinations(trail.service(), key, trail.number())
-                : List.of(new Destination("", deviceQueue.service(), deviceQueue.number()));
+                ? InstanceRoutes.of(file).destinations(trail.service(), connectionKey, trail.number())
+                : List.of(new Destination("", deviceQueue.service(), deviceQueue.instanceNumber()));
     }
 
     private static DeviceQueue deviceQueue(Destination target) {
@@ -68,19 +68,19 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      */
     public static Map<String, Peer> of(ServicesFile file) {
         InstanceRoutes routes = InstanceRoutes.of(file);
-        Map<String, Set<DeviceQueue>> queues = new LinkedHashMap<>();
-        routes.otherDevices().forEach(device -> queues.put(device, new LinkedHashSet<>()));
+        Map<String, Set<DeviceQueue>> queuesByDevice = new LinkedHashMap<>();
+        routes.otherDevices().forEach(device -> queuesByDevice.put(device, new LinkedHashSet<>()));
         for (Microservice service : file.microservices().values()) {
             // If any microservice has outputs, each device gets one general queue without a fixed target. The loop
             // below adds the queues for fixed targets.
             if (!service.nextService().isEmpty()) {
-                queues.forEach(
+                queuesByDevice.forEach(
                         (device, peerQueues) -> peerQueues.add(new DeviceQueue(Names.deviceQueue(device), "", 0)));
             }
-            for (String key : service.nextService().keySet()) {
+            for (String connectionKey : service.nextService().keySet()) {
                 for (int number = 1; number <= service.scale(); number++) {
-                    for (Destination target : routes.destinationsOfEntry(service, key, number)) {
-                        Set<DeviceQueue> peerQueues = queues.get(target.device());
+                    for (Destination target : routes.destinationsOfEntry(service, connectionKey, number)) {
+                        Set<DeviceQueue> peerQueues = queuesByDevice.get(target.device());
                         if (peerQueues != null) {
                             peerQueues.add(deviceQueue(target));
                             // An urgent route has a queue of its own. Also include the normal queue, which may still
@@ -92,7 +92,7 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
             }
         }
         Map<String, Peer> peers = new LinkedHashMap<>();
-        queues.forEach((name, peerQueues) -> {
+        queuesByDevice.forEach((name, peerQueues) -> {
             Device device = file.devices().get(name);
             if (device != null && !peerQueues.isEmpty()) {
                 peers.put(name, new Peer(name, device.addr(), device.aionPort(), peerQueues));

@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
 public final class TransferPaths {
 
     /** The subfolder for the entries of {@code fileList}. */
-    public static final String FILES = "files";
+    public static final String FILES_FOLDER = "files";
 
     /** The subfolder for payloads, the binary data to which a kanban's metadata refers. */
-    public static final String PAYLOADS = "payload";
+    public static final String PAYLOAD_FOLDER = "payload";
 
     /** The maximum folder depth. The data-sweeper, which deletes old files, has the same limit. */
     public static final int MAX_DEPTH = 100;
 
     private static final int MAX_NAME_LENGTH = 255;
     private static final Path ROOT = Path.of("/");
-    private static final Pattern PAYLOAD = Pattern.compile("[0-9a-f-]{36}");
+    private static final Pattern PAYLOAD_ID = Pattern.compile("[0-9a-f-]{36}");
 
     private TransferPaths() {}
 
@@ -61,16 +61,16 @@ public final class TransferPaths {
     private static Path commonAncestor(List<Path> entries) {
         Path ancestor = null;
         for (Path entry : entries) {
-            Path folder = parent(entry);
+            Path folder = parentOrRoot(entry);
             while (ancestor != null && !folder.startsWith(ancestor)) {
-                ancestor = parent(ancestor);
+                ancestor = parentOrRoot(ancestor);
             }
             ancestor = ancestor == null ? folder : ancestor;
         }
         return ancestor == null ? ROOT : ancestor;
     }
 
-    private static Path parent(Path path) {
+    private static Path parentOrRoot(Path path) {
         @Nullable Path parent = path.getParent();
         return parent == null ? ROOT : parent;
     }
@@ -80,16 +80,16 @@ public final class TransferPaths {
      *
      * @param paths the relative paths of all entries
      */
-    public static List<Integer> distinct(List<String> paths) {
-        Set<String> all = new HashSet<>(paths);
+    public static List<Integer> indexesToSend(List<String> paths) {
+        Set<String> allPaths = new HashSet<>(paths);
         Set<String> seen = new HashSet<>();
-        List<Integer> distinct = new ArrayList<>();
+        List<Integer> indexes = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
-            if (!isInside(paths.get(i), all) && seen.add(paths.get(i))) {
-                distinct.add(i);
+            if (!isInside(paths.get(i), allPaths) && seen.add(paths.get(i))) {
+                indexes.add(i);
             }
         }
-        return distinct;
+        return indexes;
     }
 
     /** Returns whether one of the folders is an ancestor of the path. */
@@ -110,14 +110,14 @@ public final class TransferPaths {
      * @throws IllegalArgumentException if names still collide, or a name is too long
      */
     public static List<String> flatNames(List<String> paths) {
-        Map<String, Long> uses = paths.stream()
+        Map<String, Long> countByName = paths.stream()
                 .distinct()
-                .collect(Collectors.groupingBy(TransferPaths::lastPart, Collectors.counting()));
-        Map<String, String> owners = new HashMap<>();
+                .collect(Collectors.groupingBy(TransferPaths::lastSegment, Collectors.counting()));
+        Map<String, String> pathByName = new HashMap<>();
         List<String> names = new ArrayList<>();
         for (String path : paths) {
-            String name = uses.getOrDefault(lastPart(path), 0L) > 1 ? path.replace('/', '_') : lastPart(path);
-            if (!owners.computeIfAbsent(name, _ -> path).equals(path)
+            String name = countByName.getOrDefault(lastSegment(path), 0L) > 1 ? path.replace('/', '_') : lastSegment(path);
+            if (!pathByName.computeIfAbsent(name, _ -> path).equals(path)
                     || name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_LENGTH) {
                 throw new IllegalArgumentException("'" + path + "' can't get a name of its own there");
             }
@@ -126,7 +126,7 @@ public final class TransferPaths {
         return names;
     }
 
-    private static String lastPart(String path) {
+    private static String lastSegment(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
@@ -141,18 +141,18 @@ public final class TransferPaths {
     }
 
     /**
-     * Validates a path from another device, which must start with {@link #FILES} or {@link #PAYLOADS}. Returns the
+     * Validates a path from another device, which must start with {@link #FILES_FOLDER} or {@link #PAYLOAD_FOLDER}. Returns the
      * error, or an empty string if the path is valid.
      */
-    public static String validate(String name) {
-        String[] parts = name.split("/", -1);
+    public static String validationError(String path) {
+        String[] parts = path.split("/", -1);
         if (parts.length < 2) {
             return "it names no file";
         }
-        if (parts[0].equals(PAYLOADS)) {
-            return parts.length == 2 && PAYLOAD.matcher(parts[1]).matches() ? "" : "it is not a payload path";
+        if (parts[0].equals(PAYLOAD_FOLDER)) {
+            return parts.length == 2 && PAYLOAD_ID.matcher(parts[1]).matches() ? "" : "it is not a payload path";
         }
-        if (!parts[0].equals(FILES)) {
+        if (!parts[0].equals(FILES_FOLDER)) {
             return "it is outside of the folder for files";
         }
         // The two extra parts are the leading "files" and the file's own name.

@@ -16,18 +16,18 @@ public final class ChunkFrame {
      * The maximum total size of the segments in a chunk. A full chunk takes 20 ms at 100 Mbit/s, so a resumed transfer
      * repeats little data.
      */
-    public static final int CAPACITY = 256 * 1024;
+    public static final int CAPACITY_BYTES = 256 * 1024;
 
     static final byte KIND = 'C';
     /** The header size: length, kind, transfer ID, chunk number and checksum. */
-    private static final int HEADER = Integer.BYTES + 1 + Long.BYTES + Long.BYTES + Integer.BYTES;
+    private static final int HEADER_BYTES = Integer.BYTES + 1 + Long.BYTES + Long.BYTES + Integer.BYTES;
 
-    private static final int TRANSFER_OFFSET = Integer.BYTES + 1;
-    private static final int NUMBER_OFFSET = TRANSFER_OFFSET + Long.BYTES;
-    private static final int HASH_OFFSET = NUMBER_OFFSET + Long.BYTES;
+    private static final int TRANSFER_ID_OFFSET = Integer.BYTES + 1;
+    private static final int CHUNK_NUMBER_OFFSET = TRANSFER_ID_OFFSET + Long.BYTES;
+    private static final int CHECKSUM_OFFSET = CHUNK_NUMBER_OFFSET + Long.BYTES;
 
-    private final ByteBuffer frame = ByteBuffer.allocate(HEADER + CAPACITY);
-    private final CRC32C hash = new CRC32C();
+    private final ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + CAPACITY_BYTES);
+    private final CRC32C crc = new CRC32C();
 
     /**
      * Clears the frame.
@@ -35,58 +35,58 @@ public final class ChunkFrame {
      * @return the buffer to which the caller appends segments
      */
     public ByteBuffer begin() {
-        return frame.clear().position(HEADER);
+        return frame.clear().position(HEADER_BYTES);
     }
 
     /** Returns whether nothing was written since {@link #begin()}. */
     public boolean isEmpty() {
-        return frame.position() == HEADER;
+        return frame.position() == HEADER_BYTES;
     }
 
     /** Writes the header, which makes the frame ready to send. */
-    public void seal(long transfer, long number) {
+    public void seal(long transferId, long chunkNumber) {
         frame.flip();
         frame.putInt(0, frame.limit() - Integer.BYTES)
                 .put(Integer.BYTES, KIND)
-                .putLong(TRANSFER_OFFSET, transfer)
-                .putLong(NUMBER_OFFSET, number)
-                .putInt(HASH_OFFSET, hash());
+                .putLong(TRANSFER_ID_OFFSET, transferId)
+                .putLong(CHUNK_NUMBER_OFFSET, chunkNumber)
+                .putInt(CHECKSUM_OFFSET, computeChecksum());
     }
 
-    private int hash() {
-        hash.reset();
-        hash.update(frame.array(), HEADER, frame.limit() - HEADER);
-        return (int) hash.getValue();
+    private int computeChecksum() {
+        crc.reset();
+        crc.update(frame.array(), HEADER_BYTES, frame.limit() - HEADER_BYTES);
+        return (int) crc.getValue();
     }
 
     /** Sets the buffer's limit after a frame was read into it. The length excludes the length prefix. */
-    void received(int length) throws ProtocolViolationException {
-        if (length < HEADER - Integer.BYTES) {
+    void setReceivedLength(int length) throws ProtocolViolationException {
+        if (length < HEADER_BYTES - Integer.BYTES) {
             throw new ProtocolViolationException("a chunk ends before its fields do");
         }
         frame.clear().limit(Integer.BYTES + length);
     }
 
-    public long transfer() {
-        return frame.getLong(TRANSFER_OFFSET);
+    public long transferId() {
+        return frame.getLong(TRANSFER_ID_OFFSET);
     }
 
     /** Returns the zero-based number of the chunk within its transfer. */
-    public long number() {
-        return frame.getLong(NUMBER_OFFSET);
+    public long chunkNumber() {
+        return frame.getLong(CHUNK_NUMBER_OFFSET);
     }
 
     /** Returns whether the checksum matches. */
     public boolean isIntact() {
-        return frame.getInt(HASH_OFFSET) == hash();
+        return frame.getInt(CHECKSUM_OFFSET) == computeChecksum();
     }
 
     /** Returns a view of the segments. */
     public ByteBuffer segments() {
-        return frame.duplicate().position(HEADER);
+        return frame.duplicate().position(HEADER_BYTES);
     }
 
-    byte[] frame() {
+    byte[] array() {
         return frame.array();
     }
 

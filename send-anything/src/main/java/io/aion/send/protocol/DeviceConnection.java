@@ -10,18 +10,18 @@ import java.util.function.Consumer;
  *
  * @param version the negotiated protocol version
  * @param processId the random ID of the receiving process; 0 from an older AION
- * @param reverse whether the other device opened the connection so that this device can send
+ * @param isReverse whether the other device opened the connection so that this device can send
  */
-public record DeviceConnection(FrameSocket socket, int version, long processId, boolean reverse) {
+public record DeviceConnection(FrameSocket socket, int version, long processId, boolean isReverse) {
 
     /**
      * The address and timeouts for a connection.
      *
      * @param host host name or address
-     * @param within the connection timeout
-     * @param silence idle time after which the connection counts as lost
+     * @param connectTimeout the connection timeout
+     * @param idleTimeout idle time after which the connection counts as lost
      */
-    public record DialTarget(String host, int port, Duration within, Duration silence) {}
+    public record DialTarget(String host, int port, Duration connectTimeout, Duration idleTimeout) {}
 
     /**
      * Connects and performs the handshake.
@@ -39,7 +39,7 @@ public record DeviceConnection(FrameSocket socket, int version, long processId, 
             socket.send(hello);
             // The argument false means that this is not a reverse connection.
             DeviceConnection connection = fromAnswer(socket, socket.receive(), false);
-            socket.keepAlive();
+            socket.startHeartbeats();
             return connection;
         } catch (IOException | RuntimeException e) {
             socket.close();
@@ -48,21 +48,21 @@ public record DeviceConnection(FrameSocket socket, int version, long processId, 
     }
 
     private static FrameSocket connect(DeviceSockets sockets, DialTarget target, String device) throws IOException {
-        Socket raw = sockets.connect(device, target.host(), target.port(), target.within());
+        Socket socket = sockets.connect(device, target.host(), target.port(), target.connectTimeout());
         try {
-            return new FrameSocket(raw, target.silence());
+            return new FrameSocket(socket, target.idleTimeout());
         } catch (IOException | RuntimeException e) {
-            raw.close();
+            socket.close();
             throw e;
         }
     }
 
     /** Completes the handshake with the other device's answer to the greeting, or throws if it is no valid welcome. */
-    static DeviceConnection fromAnswer(FrameSocket socket, Frame answer, boolean reverse) throws IOException {
+    static DeviceConnection fromAnswer(FrameSocket socket, Frame answer, boolean isReverse) throws IOException {
         return switch (answer) {
             case Frame.Welcome welcome
-            when welcome.version() >= Frame.MIN_VERSION && welcome.version() <= Frame.VERSION ->
-                new DeviceConnection(socket, welcome.version(), welcome.processId(), reverse);
+            when welcome.version() >= Frame.MIN_VERSION && welcome.version() <= Frame.MAX_VERSION ->
+                new DeviceConnection(socket, welcome.version(), welcome.processId(), isReverse);
             case Frame.Bye bye -> throw new DeviceRefusedException(bye.reason());
             default -> throw new ProtocolViolationException("what answers there is no AION, or one of another version");
         };

@@ -42,7 +42,7 @@ public interface DeviceSockets {
      *
      * @param socket a socket that is ready for frames
      * @param device the authenticated name of the device; empty if it is not authenticated
-     * @param refusal the message with which to refuse the device; empty to accept it
+     * @param refusalReason the message with which to refuse the device; empty to accept it
      */
-    record AcceptedSocket(Socket socket, String device, String refusal) {}
+    record AcceptedSocket(Socket socket, String device, String refusalReason) {}
 }

@@ -37,11 +37,11 @@ final class FieldCodec {
         out.writeInt(table.size());
         for (Map.Entry<?, ?> entry : table.entrySet()) {
             writeText(out, String.valueOf(entry.getKey()));
-            write(out, entry.getValue());
+            writeValue(out, entry.getValue());
         }
     }
 
-    private static void write(DataOutputStream out, @Nullable Object value) throws IOException {
+    private static void writeValue(DataOutputStream out, @Nullable Object value) throws IOException {
         switch (value) {
             case null -> out.writeByte('0');
             case Boolean flag -> {
@@ -84,7 +84,7 @@ final class FieldCodec {
                 out.writeByte('A');
                 out.writeInt(list.size());
                 for (Object item : list) {
-                    write(out, item);
+                    writeValue(out, item);
                 }
             }
             default -> {
@@ -113,12 +113,12 @@ final class FieldCodec {
         int size = readLength(in);
         Map<String, @Nullable Object> table = new LinkedHashMap<>();
         for (int i = 0; i < size; i++) {
-            table.put(readText(in), read(in, depth + 1));
+            table.put(readText(in), readValue(in, depth + 1));
         }
         return table;
     }
 
-    private static @Nullable Object read(ByteBuffer in, int depth) throws ProtocolViolationException {
+    private static @Nullable Object readValue(ByteBuffer in, int depth) throws ProtocolViolationException {
         if (depth > MAX_DEPTH) {
             throw new ProtocolViolationException("its headers are nested deeper than " + MAX_DEPTH + " levels");
         }
@@ -132,7 +132,7 @@ final class FieldCodec {
             case 'T' -> new Date(in.getLong());
             case 'X' -> readBytes(in);
             case 'S' -> readText(in);
-            case 'N' -> decimal(readText(in));
+            case 'N' -> parseDecimal(readText(in));
             case 'M' -> readTable(in, depth);
             case 'A' -> readList(in, depth);
             default -> throw new ProtocolViolationException("a header has the unknown type " + type);
@@ -143,12 +143,12 @@ final class FieldCodec {
         int size = readLength(in);
         List<@Nullable Object> list = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            list.add(read(in, depth + 1));
+            list.add(readValue(in, depth + 1));
         }
         return list;
     }
 
-    private static BigDecimal decimal(String text) throws ProtocolViolationException {
+    private static BigDecimal parseDecimal(String text) throws ProtocolViolationException {
         try {
             return new BigDecimal(text);
         } catch (NumberFormatException e) {

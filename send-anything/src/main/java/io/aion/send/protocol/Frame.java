@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Frame {
 
     /** The newest version of the protocol that this AION speaks. */
-    int VERSION = 3;
+    int MAX_VERSION = 3;
 
     /** The oldest supported version, which transfers kanban but no files. */
     int MIN_VERSION = 1;
 
     /** The first version that transfers files. */
-    int WITH_FILES = 2;
+    int FILES_SINCE_VERSION = 2;
 
     /** The first version with reverse connections, which the receiver opens. */
-    int WITH_REVERSE_CONNECTIONS = 3;
+    int REVERSE_SINCE_VERSION = 3;
 
     /**
      * The greeting that starts a connection. On a reverse connection the receiver greets first, and the sender greets
@@ -78,9 +78,9 @@ public sealed interface Frame {
             String filesOf)
             implements Frame {
 
-        KanbanMessage withPaths(boolean any, String owner) {
+        KanbanMessage withPaths(boolean newHasPaths, String newFilesOf) {
             return new KanbanMessage(
-                    sequence, queue, service, number, byKey, connectionKey, properties, body, any, owner);
+                    sequence, queue, service, number, byKey, connectionKey, properties, body, newHasPaths, newFilesOf);
         }
     }
 

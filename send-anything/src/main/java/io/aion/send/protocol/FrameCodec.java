@@ -44,13 +44,13 @@ final class FrameCodec {
 
     private FrameCodec() {}
 
-    static byte[] write(Frame frame) {
+    static byte[] encode(Frame frame) {
         int size = frame instanceof KanbanMessage message ? message.body().length + INITIAL_CAPACITY : INITIAL_CAPACITY;
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(size);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             // Reserve space for the length, which is filled in below.
             out.writeInt(0);
-            write(out, frame);
+            encode(out, frame);
         } catch (IOException e) {
             throw new UncheckedIOException("writing into memory", e);
         }
@@ -59,7 +59,7 @@ final class FrameCodec {
         return encoded;
     }
 
-    private static void write(DataOutputStream out, Frame frame) throws IOException {
+    private static void encode(DataOutputStream out, Frame frame) throws IOException {
         switch (frame) {
             case Hello hello -> {
                 out.writeByte(HELLO);
@@ -103,10 +103,10 @@ final class FrameCodec {
                 FieldCodec.writeText(out, offer.flow());
                 out.writeInt(offer.files());
             }
-            case Resume answer -> {
+            case Resume resume -> {
                 out.writeByte(RESUME);
-                out.writeLong(answer.transfer());
-                out.writeLong(answer.chunk());
+                out.writeLong(resume.transfer());
+                out.writeLong(resume.chunk());
             }
             case Sent sent -> {
                 out.writeByte(SENT);
@@ -123,10 +123,10 @@ final class FrameCodec {
                 out.writeLong(stored.transfer());
                 FieldCodec.writeText(out, stored.owner());
             }
-            case RetryLater later -> {
+            case RetryLater retryLater -> {
                 out.writeByte(RETRY_LATER);
-                out.writeLong(later.transfer());
-                FieldCodec.writeText(out, later.reason());
+                out.writeLong(retryLater.transfer());
+                FieldCodec.writeText(out, retryLater.reason());
             }
             case Accepted accepted -> {
                 out.writeByte(ACCEPTED);
@@ -157,18 +157,18 @@ final class FrameCodec {
     }
 
     /** Decodes a frame without its length prefix. */
-    static Frame read(byte[] bytes) throws ProtocolViolationException {
+    static Frame decode(byte[] bytes) throws ProtocolViolationException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
 
             // Trailing bytes are ignored, so that later versions can add fields.
-            return read(in);
+            return decode(in);
         } catch (BufferUnderflowException e) {
             throw new ProtocolViolationException("a frame ends before its fields do");
         }
     }
 
-    private static Frame read(ByteBuffer in) throws ProtocolViolationException {
+    private static Frame decode(ByteBuffer in) throws ProtocolViolationException {
         byte kind = in.get();
         return switch (kind) {
             case HELLO -> {

@@ -24,15 +24,15 @@ import org.slf4j.LoggerFactory;
 public final class FrameSocket implements AutoCloseable {
 
     /** The maximum size of a control frame, enough for the longest error message. */
-    public static final int SMALL_FRAME = 64 * 1024;
+    public static final int MAX_CONTROL_FRAME_BYTES = 64 * 1024;
     /** The maximum frame size: the largest kanban, plus AMQP's 128 KiB of headers in a less compact encoding. */
-    public static final int MAX_FRAME = KanbanLimits.GRPC.maxBytes() + 512 * 1024;
+    public static final int MAX_FRAME_BYTES = KanbanLimits.GRPC.maxBytes() + 512 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(FrameSocket.class);
     /** The number of heartbeats that are sent per idle timeout. With three, one late heartbeat does no harm. */
-    private static final int HEARTBEATS = 3;
+    private static final int HEARTBEATS_PER_TIMEOUT = 3;
     /** The read buffer is small, because most connections are idle and file chunks bypass it. */
-    private static final int BUFFER = 16 * 1024;
+    private static final int READ_BUFFER_BYTES = 16 * 1024;
     /** How long to wait for the peer to read the final {@link Frame.Bye}. */
     private static final int LINGER_MILLIS = 1_000;
 
@@ -55,18 +55,18 @@ public final class FrameSocket implements AutoCloseable {
         this.idleTimeout = idleTimeout;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(Math.toIntExact(idleTimeout.toMillis()));
-        in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER));
+        in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), READ_BUFFER_BYTES));
         out = socket.getOutputStream();
     }
 
     /** Returns the peer's address and port, for log and error messages. */
-    public String remote() {
+    public String remoteAddress() {
         return String.valueOf(socket.getRemoteSocketAddress()).replaceFirst("^.*/", "");
     }
 
     /** Sends a frame. Blocks while the peer is not reading. */
     public void send(Frame frame) throws IOException {
-        byte[] bytes = FrameCodec.write(frame);
+        byte[] bytes = FrameCodec.encode(frame);
         writeLock.lock();
         try {
             out.write(bytes);
@@ -83,10 +83,10 @@ public final class FrameSocket implements AutoCloseable {
     public void send(ChunkFrame chunk, IntUnaryOperator throttle) throws IOException {
         writeLock.lock();
         try {
-            for (int from = 0; from < chunk.length(); ) {
-                int part = throttle.applyAsInt(chunk.length() - from);
-                out.write(chunk.frame(), from, part);
-                from += part;
+            for (int offset = 0; offset < chunk.length(); ) {
+                int sliceBytes = throttle.applyAsInt(chunk.length() - offset);
+                out.write(chunk.array(), offset, sliceBytes);
+                offset += sliceBytes;
             }
         } finally {
             writeLock.unlock();
@@ -94,12 +94,12 @@ public final class FrameSocket implements AutoCloseable {
     }
 
     /** Waits for the next frame, and returns its length for {@link #receive(int)}. */
-    public int awaitFrame(int limit) throws IOException {
+    public int awaitFrame(int maxLength) throws IOException {
         try {
             int length = in.readInt();
-            if (length < 1 || length > limit) {
+            if (length < 1 || length > maxLength) {
                 throw new ProtocolViolationException("a frame of " + Integer.toUnsignedString(length)
-                        + " bytes came, where " + limit + " are allowed");
+                        + " bytes came, where " + maxLength + " are allowed");
             }
             return length;
         } catch (EOFException e) {
@@ -113,7 +113,7 @@ public final class FrameSocket implements AutoCloseable {
     public Frame receive(int length) throws IOException {
         byte[] bytes = new byte[length];
         readFully(bytes, 0, length);
-        return FrameCodec.read(bytes);
+        return FrameCodec.decode(bytes);
     }
 
     /** Returns whether the pending frame is a chunk, which {@link #receive(ChunkFrame, int)} reads. */
@@ -139,13 +139,13 @@ public final class FrameSocket implements AutoCloseable {
             throw new ProtocolViolationException(
                     "a chunk of " + length + " bytes came, where " + chunk.maxLength() + " are allowed");
         }
-        readFully(chunk.frame(), Integer.BYTES, length);
-        chunk.received(length);
+        readFully(chunk.array(), Integer.BYTES, length);
+        chunk.setReceivedLength(length);
     }
 
-    private void readFully(byte[] into, int from, int length) throws IOException {
+    private void readFully(byte[] buffer, int offset, int length) throws IOException {
         try {
-            in.readFully(into, from, length);
+            in.readFully(buffer, offset, length);
         } catch (EOFException e) {
             throw new IOException("the other side closed the connection", e);
         }
@@ -153,14 +153,14 @@ public final class FrameSocket implements AutoCloseable {
 
     /** Waits for the next control frame and reads it. */
     public Frame receive() throws IOException {
-        return receive(awaitFrame(SMALL_FRAME));
+        return receive(awaitFrame(MAX_CONTROL_FRAME_BYTES));
     }
 
     /** Starts a background thread that sends heartbeats until the socket is closed. */
-    public void keepAlive() {
+    public void startHeartbeats() {
         Thread.ofVirtual().name("heartbeat").start(() -> {
             try {
-                while (!closed.await(idleTimeout.toMillis() / HEARTBEATS, TimeUnit.MILLISECONDS)) {
+                while (!closed.await(idleTimeout.toMillis() / HEARTBEATS_PER_TIMEOUT, TimeUnit.MILLISECONDS)) {
                     send(new Frame.Heartbeat());
                 }
             } catch (IOException e) {
@@ -179,9 +179,9 @@ public final class FrameSocket implements AutoCloseable {
         // Do not wait for the lock: its holder may be blocked by a peer that is not reading.
         if (!isClosed() && writeLock.tryLock()) {
             try {
-                out.write(FrameCodec.write(new Frame.Bye(reason)));
+                out.write(FrameCodec.encode(new Frame.Bye(reason)));
                 socket.shutdownOutput();
-                discardRest();
+                drainInput();
             } catch (IOException e) {
                 LOG.debug("no goodbye: {}", e.toString());
             } finally {
@@ -195,11 +195,11 @@ public final class FrameSocket implements AutoCloseable {
      * Reads and discards input for a short time. Closing a socket with unread bytes resets the connection, and the
      * other side might never see the {@link Frame.Bye}.
      */
-    private void discardRest() throws IOException {
+    private void drainInput() throws IOException {
         socket.setSoTimeout(LINGER_MILLIS);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LINGER_MILLIS);
-        byte[] rest = new byte[SMALL_FRAME];
-        while (System.nanoTime() < deadline && in.read(rest) >= 0) {
+        byte[] buffer = new byte[MAX_CONTROL_FRAME_BYTES];
+        while (System.nanoTime() < deadline && in.read(buffer) >= 0) {
             LOG.trace("discarding what comes after the last frame");
         }
     }

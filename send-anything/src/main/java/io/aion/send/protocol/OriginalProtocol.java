@@ -15,13 +15,13 @@ public final class OriginalProtocol {
     public static final List<Integer> PORTS = List.of(11_011, 30_100, 31_100, 32_100);
 
     /** The largest message that aion-core accepts, which is gRPC's default. */
-    public static final int MAX_MESSAGE = 4 << 20;
+    public static final int MAX_MESSAGE_BYTES = 4 << 20;
 
     /**
      * A gRPC method that this AION implements and aion-core does not. If a peer on aion-core's port answers the call,
      * the peer also supports this AION's own protocol.
      */
-    public static final MethodDescriptor<Empty, Empty> NOT_ORIGINAL = MethodDescriptor.<Empty, Empty>newBuilder()
+    public static final MethodDescriptor<Empty, Empty> NATIVE_PROTOCOL_PROBE = MethodDescriptor.<Empty, Empty>newBuilder()
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName("aion.Device/NotOriginal")
             .setRequestMarshaller(ProtoUtils.marshaller(Empty.getDefaultInstance()))

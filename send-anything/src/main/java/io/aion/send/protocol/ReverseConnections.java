@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Pools the reverse connections, which other devices open so that this device can send to them. They serve devices that
- * have no address in services.yml, or can't be reached at that address. {@link #hold} keeps a connection idle until a
+ * have no address in services.yml, or can't be reached at that address. {@link #addAndAwaitClose} keeps a connection idle until a
  * local sender calls {@link #take} and greets the other device.
  *
  * <p>All connections under one device name must lead to the same process. A second device with that name is refused
@@ -48,24 +48,24 @@ public final class ReverseConnections {
     /**
      * A connection that another device has opened.
      *
-     * @param proven whether that device is authenticated
+     * @param authenticated whether that device is authenticated
      * @param answer the first frame after this device's greeting
      */
-    private record ReverseConnection(FrameSocket socket, boolean proven, CompletableFuture<Frame> answer) {}
+    private record ReverseConnection(FrameSocket socket, boolean authenticated, CompletableFuture<Frame> answer) {}
 
     /** A connected device, regardless of which side opened the connections. */
     private static final class ConnectedDevice {
         private final long processId;
-        private final String remote;
+        private final String remoteAddress;
         /** The idle reverse connections, newest first. */
-        private final Deque<ReverseConnection> reverse = new ArrayDeque<>();
+        private final Deque<ReverseConnection> idleConnections = new ArrayDeque<>();
 
         private final Set<FrameSocket> sockets = new HashSet<>();
         private boolean duplicateLogged;
 
-        private ConnectedDevice(long processId, String remote) {
+        private ConnectedDevice(long processId, String remoteAddress) {
             this.processId = processId;
-            this.remote = remote;
+            this.remoteAddress = remoteAddress;
         }
 
         /** Forgets the closed sockets, and returns whether no open socket is left. */
@@ -75,20 +75,20 @@ public final class ReverseConnections {
         }
     }
 
-    private final int limit;
+    private final int maxIdleConnections;
     private final Clock clock;
     private final Map<String, ConnectedDevice> devices = new HashMap<>();
     private final SequencedMap<String, Instant> disconnectedAt = new LinkedHashMap<>();
     /** The number of reverse connections, idle or in use. */
-    private int total;
+    private int connectionCount;
 
     /**
      * Creates an empty pool.
      *
-     * @param limit the maximum number of idle connections of all devices
+     * @param maxIdleConnections the maximum number of idle connections of all devices
      */
-    public ReverseConnections(int limit, Clock clock) {
-        this.limit = limit;
+    public ReverseConnections(int maxIdleConnections, Clock clock) {
+        this.maxIdleConnections = maxIdleConnections;
         this.clock = clock;
     }
 
@@ -96,37 +96,37 @@ public final class ReverseConnections {
      * Adds a connection to the pool, and blocks until it is closed.
      *
      * @param processId the random ID of the process that opened it
-     * @param proven whether the device is authenticated
+     * @param authenticated whether the device is authenticated
      * @throws DeviceRefusedException if another device with that name is connected. The first such refusal is logged
      * @throws IOException if the connection ends while idle
      */
-    public void hold(String device, long processId, boolean proven, FrameSocket socket)
+    public void addAndAwaitClose(String device, long processId, boolean authenticated, FrameSocket socket)
             throws IOException, InterruptedException {
-        ReverseConnection reverse = new ReverseConnection(socket, proven, new CompletableFuture<>());
-        add(device, processId, reverse);
+        ReverseConnection connection = new ReverseConnection(socket, authenticated, new CompletableFuture<>());
+        add(device, processId, connection);
         try {
-            Frame first = socket.receive();
-            while (first instanceof Frame.Heartbeat) {
-                first = socket.receive();
+            Frame firstFrame = socket.receive();
+            while (firstFrame instanceof Frame.Heartbeat) {
+                firstFrame = socket.receive();
             }
-            reverse.answer().complete(first);
+            connection.answer().complete(firstFrame);
             // If the connection is still in the idle pool, no sender has greeted the peer, so this frame is not an
             // answer.
-            if (remove(device, reverse)) {
-                throw new IOException(first instanceof Frame.Bye bye ? bye.reason() : "it sent something unasked");
+            if (removeIdle(device, connection)) {
+                throw new IOException(firstFrame instanceof Frame.Bye bye ? bye.reason() : "it sent something unasked");
             }
             // The sender that took the connection reads from it now.
             socket.awaitClosed();
         } catch (IOException e) {
-            reverse.answer().completeExceptionally(e);
+            connection.answer().completeExceptionally(e);
             throw e;
         } finally {
             socket.close();
-            onClosed(device, reverse);
+            onClosed(device, connection);
         }
     }
 
-    private void add(String device, long processId, ReverseConnection reverse) throws IOException {
+    private void add(String device, long processId, ReverseConnection connection) throws IOException {
         ReverseConnection oldest = null;
         synchronized (this) {
             if (device.length() > MAX_NAME_LENGTH) {
@@ -136,27 +136,27 @@ public final class ReverseConnections {
             ConnectedDevice peer = devices.get(device);
             if (peer != null && peer.processId != processId) {
                 if (!peer.pruneAndCheckEmpty()) {
-                    throw duplicateName(device, peer, reverse.socket());
+                    throw refuseDuplicateName(device, peer, connection.socket());
                 }
                 peer = null;
             }
-            int idle = devices.values().stream()
-                    .mapToInt(other -> other.reverse.size())
+            int idleCount = devices.values().stream()
+                    .mapToInt(other -> other.idleConnections.size())
                     .sum();
-            if (idle >= limit) {
-                throw new ProtocolViolationException(limit + " devices keep connections open for kanban already;"
+            if (idleCount >= maxIdleConnections) {
+                throw new ProtocolViolationException(maxIdleConnections + " devices keep connections open for kanban already;"
                         + " aion.send-anything.device.max-connections there allows more");
             }
             if (peer == null) {
-                peer = new ConnectedDevice(processId, reverse.socket().remote());
+                peer = new ConnectedDevice(processId, connection.socket().remoteAddress());
                 devices.put(device, peer);
-                LOG.info("device {} has connected from {}, and can be sent kanban", device, peer.remote);
+                LOG.info("device {} has connected from {}, and can be sent kanban", device, peer.remoteAddress);
             }
-            peer.sockets.add(reverse.socket());
-            peer.reverse.addFirst(reverse);
-            total++;
-            if (peer.reverse.size() > MAX_IDLE_PER_DEVICE) {
-                oldest = peer.reverse.removeLast();
+            peer.sockets.add(connection.socket());
+            peer.idleConnections.addFirst(connection);
+            connectionCount++;
+            if (peer.idleConnections.size() > MAX_IDLE_PER_DEVICE) {
+                oldest = peer.idleConnections.removeLast();
             }
             notifyAll();
         }
@@ -165,25 +165,25 @@ public final class ReverseConnections {
         }
     }
 
-    private static DeviceRefusedException duplicateName(String device, ConnectedDevice peer, FrameSocket socket) {
-        String reason = "another device called '" + device + "' is connected, from " + peer.remote
+    private static DeviceRefusedException refuseDuplicateName(String device, ConnectedDevice peer, FrameSocket socket) {
+        String reason = "another device called '" + device + "' is connected, from " + peer.remoteAddress
                 + "; give one of them another deviceName. If there is only one, it has lost its old connection and is let in"
                 + " when that is noticed";
         if (!peer.duplicateLogged) {
             peer.duplicateLogged = true;
-            LOG.warn("the device at {} gets no kanban: {}", socket.remote(), reason);
+            LOG.warn("the device at {} gets no kanban: {}", socket.remoteAddress(), reason);
         }
         return new DeviceRefusedException(reason);
     }
 
-    private synchronized boolean remove(String device, ReverseConnection reverse) {
+    private synchronized boolean removeIdle(String device, ReverseConnection connection) {
         ConnectedDevice peer = devices.get(device);
-        return peer != null && peer.reverse.remove(reverse);
+        return peer != null && peer.idleConnections.remove(connection);
     }
 
-    private synchronized void onClosed(String device, ReverseConnection reverse) {
-        remove(device, reverse);
-        total--;
+    private synchronized void onClosed(String device, ReverseConnection connection) {
+        removeIdle(device, connection);
+        connectionCount--;
         ConnectedDevice peer = devices.get(device);
         if (peer != null && peer.pruneAndCheckEmpty()) {
             devices.remove(device);
@@ -198,60 +198,60 @@ public final class ReverseConnections {
      * Registers a connection that this device has opened. The configured address is authoritative, so idle reverse
      * connections from another process with the same name are closed.
      */
-    public void connected(String device, DeviceConnection connection) {
+    public void registerOutgoing(String device, DeviceConnection connection) {
         // An older AION sends no process ID, and opens no reverse connections.
         if (connection.processId() == 0) {
             return;
         }
-        List<ReverseConnection> others = List.of();
+        List<ReverseConnection> staleConnections = List.of();
         synchronized (this) {
             ConnectedDevice peer = devices.get(device);
             if (peer != null && peer.processId != connection.processId()) {
-                others = List.copyOf(peer.reverse);
-                peer.reverse.clear();
+                staleConnections = List.copyOf(peer.idleConnections);
+                peer.idleConnections.clear();
                 peer = null;
             }
             if (peer == null) {
                 peer = new ConnectedDevice(
-                        connection.processId(), connection.socket().remote());
+                        connection.processId(), connection.socket().remoteAddress());
                 devices.put(device, peer);
             }
             peer.pruneAndCheckEmpty();
             peer.sockets.add(connection.socket());
         }
-        others.forEach(other -> other.socket().close());
+        staleConnections.forEach(staleConnection -> staleConnection.socket().close());
     }
 
     /** Returns the number of reverse connections, idle or in use. */
     public synchronized int size() {
-        return total;
+        return connectionCount;
     }
 
     /** Returns whether the device has an idle connection. */
     public synchronized boolean hasIdle(String device) {
         ConnectedDevice peer = devices.get(device);
-        return peer != null && !peer.reverse.isEmpty();
+        return peer != null && !peer.idleConnections.isEmpty();
     }
 
     /**
      * Waits until the device has an idle connection, up to the timeout.
      *
-     * @param aborted ends the wait early if it returns true. Call {@link #wake} to have it checked
+     * @param isAborted ends the wait early if it returns true. Call {@link #wakeWaiters} to have it checked
      */
-    public synchronized void await(String device, Duration timeout, BooleanSupplier aborted)
+    public synchronized void awaitIdle(String device, Duration timeout, BooleanSupplier isAborted)
             throws InterruptedException {
-        Monitors.await(this, timeout, () -> hasIdle(device) || aborted.getAsBoolean());
+        Monitors.await(this, timeout, () -> hasIdle(device) || isAborted.getAsBoolean());
     }
 
-    /** Wakes all threads in {@link #await}. */
-    public synchronized void wake() {
+    /** Wakes all threads in {@link #awaitIdle}. */
+    public synchronized void wakeWaiters() {
         notifyAll();
     }
 
     /**
      * Takes an idle connection to the device that the greeting names, and performs the handshake.
      *
-     * @param proven whether to discard unauthenticated connections. Set it if the device has joined (been paired with)
+     * @param requireAuthentication whether to discard unauthenticated connections. Set it if the device has joined (been paired with)
      *     this one
      * @param timeout the handshake timeout for each connection
      * @param onOpen receives the socket before the handshake, so that the caller can abort it
@@ -259,26 +259,26 @@ public final class ReverseConnections {
      * @throws IOException if the handshake fails on all connections
      */
     public @Nullable DeviceConnection take(
-            Frame.Hello hello, boolean proven, Duration timeout, Consumer<FrameSocket> onOpen)
+            Frame.Hello hello, boolean requireAuthentication, Duration timeout, Consumer<FrameSocket> onOpen)
             throws IOException, InterruptedException {
         IOException failure = null;
-        for (ReverseConnection reverse = pollIdle(hello.to()); reverse != null; reverse = pollIdle(hello.to())) {
-            if (proven && !reverse.proven()) {
-                reverse.socket().close();
+        for (ReverseConnection connection = pollIdle(hello.to()); connection != null; connection = pollIdle(hello.to())) {
+            if (requireAuthentication && !connection.authenticated()) {
+                connection.socket().close();
                 continue;
             }
-            onOpen.accept(reverse.socket());
+            onOpen.accept(connection.socket());
             try {
-                reverse.socket().send(hello);
+                connection.socket().send(hello);
                 // The argument true marks the connection as a reverse one.
                 return DeviceConnection.fromAnswer(
-                        reverse.socket(), reverse.answer().get(timeout.toMillis(), TimeUnit.MILLISECONDS), true);
+                        connection.socket(), connection.answer().get(timeout.toMillis(), TimeUnit.MILLISECONDS), true);
             } catch (IOException e) {
                 failure = e;
             } catch (ExecutionException | TimeoutException e) {
                 failure = new IOException("no answer on the connection that it has opened", e);
             }
-            reverse.socket().close();
+            connection.socket().close();
         }
         if (failure != null) {
             throw failure;
@@ -289,15 +289,15 @@ public final class ReverseConnections {
     /** Removes and returns the newest idle connection, which is the least likely to be dead. */
     private synchronized @Nullable ReverseConnection pollIdle(String device) {
         ConnectedDevice peer = devices.get(device);
-        return peer == null ? null : peer.reverse.pollFirst();
+        return peer == null ? null : peer.idleConnections.pollFirst();
     }
 
     /** Returns a message that says since when a device without an address has been disconnected. */
     public synchronized String describeAbsence(String device) {
-        Instant last = disconnectedAt.get(device);
-        return (last == null
+        Instant lastConnected = disconnectedAt.get(device);
+        return (lastConnected == null
                         ? device + " has not connected yet"
-                        : device + " has not been connected since " + last.truncatedTo(ChronoUnit.SECONDS))
+                        : device + " has not been connected since " + lastConnected.truncatedTo(ChronoUnit.SECONDS))
                 + "; it has no addr in services.yml here, so it has to connect by itself";
     }
 }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class PausedDevices {
 
     private static final Logger LOG = LoggerFactory.getLogger(PausedDevices.class);
-    private static final String FORMAT = "AION-PAUSED 1";
+    private static final String FORMAT_LINE = "AION-PAUSED 1";
 
     private final AtomicFile file;
     private volatile Set<String> devices = Set.of();
@@ -25,8 +25,8 @@ public final class PausedDevices {
         this.file = new AtomicFile(file);
         try {
             List<String> lines = this.file.read().lines().toList();
-            if (!lines.isEmpty() && !lines.getFirst().equals(FORMAT)) {
-                throw new IOException("it does not begin with '" + FORMAT + "'");
+            if (!lines.isEmpty() && !lines.getFirst().equals(FORMAT_LINE)) {
+                throw new IOException("it does not begin with '" + FORMAT_LINE + "'");
             }
             devices = Set.copyOf(lines.subList(Math.min(1, lines.size()), lines.size()));
         } catch (IOException e) {
@@ -44,11 +44,11 @@ public final class PausedDevices {
     }
 
     /** Pauses or resumes a device, and returns once the change is on disk. */
-    public synchronized void set(String device, boolean paused) throws IOException {
-        Set<String> next = new TreeSet<>(devices);
-        if (paused ? next.add(device) : next.remove(device)) {
-            file.write(FORMAT + "\n" + String.join("\n", next) + (next.isEmpty() ? "" : "\n"));
-            devices = Set.copyOf(next);
+    public synchronized void setPaused(String device, boolean paused) throws IOException {
+        Set<String> updated = new TreeSet<>(devices);
+        if (paused ? updated.add(device) : updated.remove(device)) {
+            file.write(FORMAT_LINE + "\n" + String.join("\n", updated) + (updated.isEmpty() ? "" : "\n"));
+            devices = Set.copyOf(updated);
         }
     }
 }

@@ -13,7 +13,7 @@ public final class Throttle {
     /** The number of slices per second. Small slices give each transfer frequent turns, and keep the link busy. */
     private static final int SLICES_PER_SECOND = 20;
     /** Smaller slices would have too much overhead. */
-    private static final int MIN_SLICE = 1_024;
+    private static final int MIN_SLICE_BYTES = 1_024;
 
     /**
      * Files get a slice at least this often, even if kanban use the whole limit. Otherwise their connection would time
@@ -21,65 +21,65 @@ public final class Throttle {
      */
     private static final long MAX_FILE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private final Bucket kanban = new Bucket();
+    private final Condition stateChanged = lock.newCondition();
+    private final Bucket kanbanBucket = new Bucket();
     /**
      * Counts the bytes of both kanban and files. Files wait for this bucket, whereas kanban wait for the kanban bucket.
      */
-    private final Bucket total = new Bucket();
+    private final Bucket totalBucket = new Bucket();
     /** Bytes per second; 0 for no limit. */
-    private volatile long limit;
+    private volatile long bytesPerSecond;
 
     private volatile boolean open;
 
     /** A token bucket whose waiters are served in order. */
     private static final class Bucket {
-        private final ReentrantLock turn = new ReentrantLock(true);
+        private final ReentrantLock turnLock = new ReentrantLock(true);
         /** The bytes sent beyond what the rate has allowed so far. A negative value is unused credit. */
-        private double debt;
+        private double debtBytes;
 
-        private long refilledAt;
+        private long refilledAtNanos;
 
-        private void refill(long now, long limit) {
+        private void refill(long now, long rate) {
             // Keep at most one slice of unused credit, which compensates for threads that wake late.
-            debt = Math.max(-(double) limit / SLICES_PER_SECOND, debt - (now - refilledAt) / NANOS * limit);
-            refilledAt = now;
+            debtBytes = Math.max(-(double) rate / SLICES_PER_SECOND, debtBytes - (now - refilledAtNanos) / NANOS_PER_SECOND * rate);
+            refilledAtNanos = now;
         }
     }
 
     /**
      * Changes the limit, also for waiting threads.
      *
-     * @param bytes bytes per second; 0 for no limit
+     * @param newBytesPerSecond bytes per second; 0 for no limit
      */
-    public void limit(long bytes) {
-        if (bytes == limit) {
+    public void rateLimit(long newBytesPerSecond) {
+        if (newBytesPerSecond == bytesPerSecond) {
             return;
         }
         lock.lock();
         try {
             long now = System.nanoTime();
-            for (Bucket bucket : new Bucket[] {kanban, total}) {
-                if (limit == 0) {
-                    bucket.debt = 0;
-                    bucket.refilledAt = now;
+            for (Bucket bucket : new Bucket[] {kanbanBucket, totalBucket}) {
+                if (bytesPerSecond == 0) {
+                    bucket.debtBytes = 0;
+                    bucket.refilledAtNanos = now;
                 } else {
-                    bucket.refill(now, limit);
+                    bucket.refill(now, bytesPerSecond);
                 }
             }
-            limit = bytes;
-            changed.signalAll();
+            bytesPerSecond = newBytesPerSecond;
+            stateChanged.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
     /** Returns the limit in bytes per second, or 0 if there is none. */
-    public long limit() {
-        return limit;
+    public long rateLimit() {
+        return bytesPerSecond;
     }
 
     /** Enables throttling for a new connection. */
@@ -92,7 +92,7 @@ public final class Throttle {
         lock.lock();
         try {
             open = false;
-            changed.signalAll();
+            stateChanged.signalAll();
         } finally {
             lock.unlock();
         }
@@ -100,41 +100,41 @@ public final class Throttle {
 
     /** Waits until a kanban of this size may be sent. */
     public void acquireKanban(int bytes) {
-        if (limit > 0) {
-            acquire(kanban, bytes);
+        if (bytesPerSecond > 0) {
+            acquire(kanbanBucket, bytes);
         }
     }
 
     /**
      * Waits until the next slice of a file may be sent.
      *
-     * @return the size of the slice, at most {@code wanted}
+     * @return the size of the slice, at most {@code maxBytes}
      */
-    public int acquireSlice(int wanted) {
-        long rate = limit;
+    public int acquireSlice(int maxBytes) {
+        long rate = bytesPerSecond;
         if (rate == 0) {
-            return wanted;
+            return maxBytes;
         }
-        int slice = (int) Math.min(wanted, Math.max(MIN_SLICE, rate / SLICES_PER_SECOND));
-        acquire(total, slice);
-        return slice;
+        int sliceBytes = (int) Math.min(maxBytes, Math.max(MIN_SLICE_BYTES, rate / SLICES_PER_SECOND));
+        acquire(totalBucket, sliceBytes);
+        return sliceBytes;
     }
 
     private void acquire(Bucket bucket, int bytes) {
-        bucket.turn.lock();
+        bucket.turnLock.lock();
         try {
             lock.lock();
             try {
-                boolean timedOut = await(bucket);
-                total.debt += bytes;
-                if (bucket == kanban || timedOut) {
-                    kanban.debt += bytes;
+                boolean timedOut = awaitCredit(bucket);
+                totalBucket.debtBytes += bytes;
+                if (bucket == kanbanBucket || timedOut) {
+                    kanbanBucket.debtBytes += bytes;
                 }
             } finally {
                 lock.unlock();
             }
         } finally {
-            bucket.turn.unlock();
+            bucket.turnLock.unlock();
         }
     }
 
@@ -143,20 +143,20 @@ public final class Throttle {
      * out, after {@link #MAX_FILE_WAIT_NANOS}. The caller then charges the slice to the kanban bucket too, so that the
      * overall limit holds.
      */
-    private boolean await(Bucket bucket) {
+    private boolean awaitCredit(Bucket bucket) {
         long start = System.nanoTime();
-        while (open && limit > 0) {
+        while (open && bytesPerSecond > 0) {
             long now = System.nanoTime();
-            bucket.refill(now, limit);
-            if (bucket.debt <= 0) {
+            bucket.refill(now, bytesPerSecond);
+            if (bucket.debtBytes <= 0) {
                 return false;
             }
-            long remaining = bucket == total ? MAX_FILE_WAIT_NANOS - (now - start) : Long.MAX_VALUE;
-            if (remaining <= 0) {
+            long remainingNanos = bucket == totalBucket ? MAX_FILE_WAIT_NANOS - (now - start) : Long.MAX_VALUE;
+            if (remainingNanos <= 0) {
                 return true;
             }
             try {
-                changed.awaitNanos(Math.min(remaining, (long) (bucket.debt * NANOS / limit) + 1));
+                stateChanged.awaitNanos(Math.min(remainingNanos, (long) (bucket.debtBytes * NANOS_PER_SECOND / bytesPerSecond) + 1));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return false;

@@ -16,20 +16,20 @@ public final class Transfer {
     /**
      * The immutable facts of a transfer.
      *
-     * @param flow the flow ID; empty if an older AION is sending
+     * @param flowId the flow ID; empty if an older AION is sending
      * @param service the target microservice, or the sending one if the receiver derives the target from it
-     * @param out whether this device is the sender
+     * @param isOutgoing whether this device is the sender
      */
-    public record Identity(String kanban, String flow, String service, int number, boolean out, Instant since) {}
+    public record Identity(String kanbanId, String flowId, String service, int instanceNumber, boolean isOutgoing, Instant startedAt) {}
 
     private final Identity identity;
-    private final TransferRate speed = new TransferRate();
+    private final TransferRate transferRate = new TransferRate();
     /** Ends the wait for the next attempt. */
-    private final CountDownLatch wakeUp = new CountDownLatch(1);
+    private final CountDownLatch retryWakeUp = new CountDownLatch(1);
 
-    private volatile int files;
-    private volatile long bytes;
-    private volatile long transferred;
+    private volatile int fileCount;
+    private volatile long totalBytes;
+    private volatile long transferredBytes;
     private volatile String waitReason = "";
     private volatile boolean interrupted;
     private String cancelReason = "";
@@ -47,28 +47,28 @@ public final class Transfer {
     }
 
     /** Sets the number and total size of the files, as far as they are known. */
-    public void setSize(int fileCount, long byteCount) {
-        files = fileCount;
-        bytes = byteCount;
+    public void setSize(int newFileCount, long newTotalBytes) {
+        fileCount = newFileCount;
+        totalBytes = newTotalBytes;
     }
 
-    public int files() {
-        return files;
+    public int fileCount() {
+        return fileCount;
     }
 
     /** Returns the total size of the files. */
-    public long bytes() {
-        return bytes;
+    public long totalBytes() {
+        return totalBytes;
     }
 
     /** Sets the bytes transferred so far, including those of earlier connections. */
-    public void transferred(long byteCount) {
-        transferred = byteCount;
+    public void transferredBytes(long byteCount) {
+        transferredBytes = byteCount;
     }
 
     /** Returns the bytes transferred so far. */
-    public long transferred() {
-        return transferred;
+    public long transferredBytes() {
+        return transferredBytes;
     }
 
     /** Sets the reason why the transfer is waiting. An empty string clears it. */
@@ -82,18 +82,18 @@ public final class Transfer {
     }
 
     /** Returns the bytes per second over the last few seconds. */
-    public long rate() {
-        return interrupted ? 0 : speed.rate();
+    public long bytesPerSecond() {
+        return interrupted ? 0 : transferRate.bytesPerSecond();
     }
 
-    void sample(long nanos) {
-        speed.sample(nanos, transferred);
+    void sample(long nowNanos) {
+        transferRate.addSample(nowNanos, transferredBytes);
     }
 
     /** Marks the transfer as interrupted by a lost connection. */
-    void interrupt() {
+    void markInterrupted() {
         interrupted = true;
-        wakeUp.countDown();
+        retryWakeUp.countDown();
     }
 
     /** Returns whether a lost connection has interrupted the transfer. */
@@ -121,7 +121,7 @@ public final class Transfer {
             abort = abortAttempt;
             cancelReason = reason;
         }
-        wakeUp.countDown();
+        retryWakeUp.countDown();
         return abort == null || abort.test(reason);
     }
 
@@ -131,10 +131,10 @@ public final class Transfer {
     }
 
     /** Waits before the next attempt. A cancellation or a lost connection ends the wait. */
-    public void awaitRetry(Duration pause) throws InterruptedException {
+    public void awaitRetry(Duration delay) throws InterruptedException {
         synchronized (this) {
             abortAttempt = null;
         }
-        wakeUp.await(pause.toMillis(), TimeUnit.MILLISECONDS);
+        retryWakeUp.await(delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Holds the {@link Traffic} of each other device. */
+/** Holds the {@link DeviceTraffic} of each other device. */
 public final class Transfers {
 
     /**
@@ -13,30 +13,30 @@ public final class Transfers {
      */
     private static final int MAX_DEVICES = 1_000;
 
-    private static final String OTHERS = "";
+    private static final String OVERFLOW_KEY = "";
 
-    private final Map<String, Traffic> devices = new ConcurrentHashMap<>();
+    private final Map<String, DeviceTraffic> trafficByDevice = new ConcurrentHashMap<>();
 
     /** Returns the traffic of the named device. */
-    public Traffic traffic(String device) {
-        Traffic known = devices.get(device);
-        if (known != null) {
-            return known;
+    public DeviceTraffic traffic(String device) {
+        DeviceTraffic existing = trafficByDevice.get(device);
+        if (existing != null) {
+            return existing;
         }
-        return devices.computeIfAbsent(devices.size() < MAX_DEVICES ? device : OTHERS, _ -> new Traffic());
+        return trafficByDevice.computeIfAbsent(trafficByDevice.size() < MAX_DEVICES ? device : OVERFLOW_KEY, _ -> new DeviceTraffic());
     }
 
     /** Returns the traffic of all devices, by name. */
-    public Map<String, Traffic> all() {
-        return new TreeMap<>(devices);
+    public Map<String, DeviceTraffic> all() {
+        return new TreeMap<>(trafficByDevice);
     }
 
     /**
      * Samples all rates. Call this once a second.
      *
-     * @param nanos the monotonic time
+     * @param nowNanos the monotonic time
      */
-    public void sample(long nanos) {
-        devices.values().forEach(traffic -> traffic.sample(nanos));
+    public void sample(long nowNanos) {
+        trafficByDevice.values().forEach(traffic -> traffic.sample(nowNanos));
     }
 }

@@ -29,9 +29,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Admissions {
 
-    private static final int MAX_WAITING = 500;
+    private static final int MAX_APPLICANTS = 500;
     private static final int MAX_DEVICES = 10_000;
-    private static final int MAX_DAYS = 730;
+    private static final int MAX_VALIDITY_DAYS = 730;
 
     /**
      * A device that is waiting for admission.
@@ -58,7 +58,7 @@ public final class Admissions {
     private final Supplier<String> ownName;
     private final Clock clock;
     /** The applicants by public key, in the order of their last request. */
-    private final LinkedHashMap<String, Applicant> waiting = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Applicant> applicantsByKey = new LinkedHashMap<>();
 
     Admissions(Path path, TrustedDevices devices, Supplier<String> ownName, Clock clock) {
         file = AtomicFile.secret(path);
@@ -68,27 +68,27 @@ public final class Admissions {
     }
 
     /** Replaces the invitation, and returns its secret. */
-    synchronized String invite(int count, int days) throws IOException {
-        if (count < 0 || count > MAX_DEVICES || days < 1 || days > MAX_DAYS) {
+    synchronized String invite(int maxDevices, int validityDays) throws IOException {
+        if (maxDevices < 0 || maxDevices > MAX_DEVICES || validityDays < 1 || validityDays > MAX_VALIDITY_DAYS) {
             throw new IllegalArgumentException(
-                    "an invitation is for 0 to " + MAX_DEVICES + " devices, and for 1 to " + MAX_DAYS + " days");
+                    "an invitation is for 0 to " + MAX_DEVICES + " devices, and for 1 to " + MAX_VALIDITY_DAYS + " days");
         }
         Invitation invitation =
-                new Invitation(JoinCode.newSecret(), clock.instant().plus(Duration.ofDays(days)), count);
-        write(invitation);
-        waiting.clear();
+                new Invitation(JoinCode.newSecret(), clock.instant().plus(Duration.ofDays(validityDays)), maxDevices);
+        writeInvitation(invitation);
+        applicantsByKey.clear();
         return invitation.letters();
     }
 
     /** Returns whether there is an invitation that is neither expired nor used up. */
-    public synchronized boolean isOpen() {
-        return read().filter(stored -> stored.left() > 0 && clock.instant().isBefore(stored.until()))
+    public synchronized boolean hasValidInvitation() {
+        return readInvitation().filter(stored -> stored.left() > 0 && clock.instant().isBefore(stored.until()))
                 .isPresent();
     }
 
     /** Returns the devices that have applied but not yet joined. */
-    public synchronized List<Applicant> waiting() {
-        return List.copyOf(waiting.values());
+    public synchronized List<Applicant> applicants() {
+        return List.copyOf(applicantsByKey.values());
     }
 
     /**
@@ -97,16 +97,16 @@ public final class Admissions {
      * @throws IllegalArgumentException if no such device is waiting, or the name is invalid or taken
      */
     public synchronized void admit(String id, String name) {
-        Map.Entry<String, Applicant> entry = waiting.entrySet().stream()
+        Map.Entry<String, Applicant> entry = applicantsByKey.entrySet().stream()
                 .filter(candidate -> candidate.getValue().id().equalsIgnoreCase(id))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no device '" + id + "' waits; 'aionctl device admit' lists them"));
         Applicant applicant = entry.getValue();
-        if (!TrustedDevice.isName(name)
+        if (!TrustedDevice.isValidName(name)
                 || name.equals(ownName.get())
                 || devices.findByName(name).isPresent()
-                || waiting().stream()
+                || applicants().stream()
                         .anyMatch(other ->
                                 !other.equals(applicant) && other.name().equals(name))) {
             throw new IllegalArgumentException(
@@ -122,33 +122,33 @@ public final class Admissions {
      * @return the device if it has joined, or empty while it is waiting
      */
     synchronized Optional<TrustedDevice> handleRequest(
-            String key, String host, String address, Predicate<String> knowsSecret) throws IOException {
-        if (devices.findByKey(key).isPresent()) {
-            return devices.findByKey(key); // The device missed the previous answer.
+            String publicKey, String host, String address, Predicate<String> knowsSecret) throws IOException {
+        if (devices.findByKey(publicKey).isPresent()) {
+            return devices.findByKey(publicKey); // The device missed the previous answer.
         }
-        Invitation invitation = read().filter(
-                        stored -> isOpen() && knowsSecret.test(stored.letters()) && TrustedDevice.isName(host))
+        Invitation invitation = readInvitation().filter(
+                        stored -> hasValidInvitation() && knowsSecret.test(stored.letters()) && TrustedDevice.isValidName(host))
                 .orElseThrow(() -> new DeviceRefusedException("the invitation is wrong, replaced, used up or too old"));
         // An applicant has a name once an operator has admitted it. The applicant joins if that name is still free.
-        if (waiting.remove(key) instanceof Applicant applicant
+        if (applicantsByKey.remove(publicKey) instanceof Applicant applicant
                 && !applicant.name().isEmpty()
                 && devices.findByName(applicant.name()).isEmpty()) {
-            write(new Invitation(invitation.letters(), invitation.until(), invitation.left() - 1));
-            return Optional.of(devices.trust(applicant.name(), key, ownName.get(), Set.of()));
+            writeInvitation(new Invitation(invitation.letters(), invitation.until(), invitation.left() - 1));
+            return Optional.of(devices.trust(applicant.name(), publicKey, ownName.get(), Set.of()));
         }
-        waiting.put(key, new Applicant(id(key), host, address, clock.instant().truncatedTo(ChronoUnit.SECONDS), ""));
-        if (waiting.size() > MAX_WAITING) {
-            waiting.pollFirstEntry();
+        applicantsByKey.put(publicKey, new Applicant(fingerprint(publicKey), host, address, clock.instant().truncatedTo(ChronoUnit.SECONDS), ""));
+        if (applicantsByKey.size() > MAX_APPLICANTS) {
+            applicantsByKey.pollFirstEntry();
         }
         return Optional.empty();
     }
 
     /** Returns the 80-bit fingerprint of a key, as 20 hexadecimal digits. */
-    static String id(String key) {
+    static String fingerprint(String key) {
         return ContentHash.of(key.getBytes(StandardCharsets.US_ASCII)).substring(0, 20);
     }
 
-    private Optional<Invitation> read() {
+    private Optional<Invitation> readInvitation() {
         try {
             return Optional.of(JsonMapper.shared().readValue(file.read(), Invitation.class));
         } catch (IOException | JacksonException e) {
@@ -156,7 +156,7 @@ public final class Admissions {
         }
     }
 
-    private void write(Invitation invitation) throws IOException {
+    private void writeInvitation(Invitation invitation) throws IOException {
         file.write(JsonMapper.shared().writeValueAsString(invitation));
     }
 }

@@ -15,45 +15,45 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 final class AnyKeyTrustManager extends X509ExtendedTrustManager {
 
-    /** Returns the peer's public key, in the format of {@link DeviceKey#id()}. */
-    static String key(SSLSession session) throws SSLPeerUnverifiedException {
-        return DeviceKey.id(session.getPeerCertificates()[0].getPublicKey());
+    /** Returns the peer's public key, in the format of {@link DeviceKey#encodedPublicKey()}. */
+    static String peerKey(SSLSession session) throws SSLPeerUnverifiedException {
+        return DeviceKey.encodedPublicKey(session.getPeerCertificates()[0].getPublicKey());
     }
 
-    private static void check(X509Certificate... chain) throws CertificateException {
+    private static void checkKeyAlgorithm(X509Certificate... chain) throws CertificateException {
         if (chain.length == 0 || !chain[0].getPublicKey().getAlgorithm().equals(DeviceKey.ALGORITHM)) {
             throw new CertificateException("this is not the certificate of a device");
         }
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        check(chain);
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+        checkKeyAlgorithm(chain);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        check(chain);
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+        checkKeyAlgorithm(chain);
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain);
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
+        checkKeyAlgorithm(chain);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain);
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
+        checkKeyAlgorithm(chain);
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain);
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        checkKeyAlgorithm(chain);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain);
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        checkKeyAlgorithm(chain);
     }
 
     @Override

@@ -23,52 +23,52 @@ import javax.security.auth.x500.X500Principal;
  */
 final class Certificates {
 
-    private static final int SEQUENCE = 0x30;
-    private static final int INTEGER = 2;
-    private static final int BIT_STRING = 3;
-    private static final int VERSION = 0xA0;
-    private static final int SHORT_DATE = 0x17;
-    private static final int LONG_DATE = 0x18;
-    private static final int FIRST_SHORT_YEAR = 1950;
-    private static final int LAST_SHORT_YEAR = 2049;
+    private static final int SEQUENCE_TAG = 0x30;
+    private static final int INTEGER_TAG = 2;
+    private static final int BIT_STRING_TAG = 3;
+    private static final int VERSION_TAG = 0xA0;
+    private static final int UTC_TIME_TAG = 0x17;
+    private static final int GENERALIZED_TIME_TAG = 0x18;
+    private static final int MIN_UTC_TIME_YEAR = 1950;
+    private static final int MAX_UTC_TIME_YEAR = 2049;
     private static final int SERIAL_BITS = 64;
     /** The DER encoding of the algorithm identifier ecdsa-with-SHA256, OID 1.2.840.10045.4.3.2. */
-    private static final byte[] ALGORITHM =
-            der(SEQUENCE, new byte[] {6, 8, 0x2A, (byte) 0x86, 0x48, (byte) 0xCE, 0x3D, 4, 3, 2});
+    private static final byte[] SIGNATURE_ALGORITHM =
+            der(SEQUENCE_TAG, new byte[] {6, 8, 0x2A, (byte) 0x86, 0x48, (byte) 0xCE, 0x3D, 4, 3, 2});
 
-    private static final byte[] NAME = new X500Principal("CN=AION device").getEncoded();
+    private static final byte[] SUBJECT_NAME = new X500Principal("CN=AION device").getEncoded();
 
     private Certificates() {}
 
     /** Creates a self-signed certificate for an elliptic-curve key pair. */
-    static X509Certificate selfSigned(PublicKey key, PrivateKey signer, Instant from, Instant to)
+    static X509Certificate selfSigned(PublicKey publicKey, PrivateKey privateKey, Instant notBefore, Instant notAfter)
             throws GeneralSecurityException {
         // The fields are: version (2 means v3), serial number, algorithm, issuer, validity, subject and public key.
-        byte[] content = der(
-                SEQUENCE,
-                der(VERSION, der(INTEGER, new byte[] {2})),
-                der(INTEGER, new BigInteger(SERIAL_BITS, new SecureRandom()).toByteArray()),
-                ALGORITHM,
-                NAME,
-                der(SEQUENCE, date(from), date(to)),
-                NAME,
-                key.getEncoded());
+        byte[] toBeSigned = der(
+                SEQUENCE_TAG,
+                der(VERSION_TAG, der(INTEGER_TAG, new byte[] {2})),
+                der(INTEGER_TAG, new BigInteger(SERIAL_BITS, new SecureRandom()).toByteArray()),
+                SIGNATURE_ALGORITHM,
+                SUBJECT_NAME,
+                der(SEQUENCE_TAG, encodeDate(notBefore), encodeDate(notAfter)),
+                SUBJECT_NAME,
+                publicKey.getEncoded());
         Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(signer);
-        signature.update(content);
+        signature.initSign(privateKey);
+        signature.update(toBeSigned);
         // A bit string starts with its number of unused bits, here 0.
-        byte[] encoded = der(SEQUENCE, content, ALGORITHM, der(BIT_STRING, new byte[1], signature.sign()));
+        byte[] encoded = der(SEQUENCE_TAG, toBeSigned, SIGNATURE_ALGORITHM, der(BIT_STRING_TAG, new byte[1], signature.sign()));
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
     }
 
     /** Encodes a date as UTCTime for the years 1950 to 2049, and otherwise as GeneralizedTime, as RFC 5280 requires. */
-    private static byte[] date(Instant date) {
+    private static byte[] encodeDate(Instant date) {
         ZonedDateTime utc = date.atZone(ZoneOffset.UTC);
-        boolean twoDigitYear = utc.getYear() >= FIRST_SHORT_YEAR && utc.getYear() <= LAST_SHORT_YEAR;
+        boolean twoDigitYear = utc.getYear() >= MIN_UTC_TIME_YEAR && utc.getYear() <= MAX_UTC_TIME_YEAR;
         String text = DateTimeFormatter.ofPattern(twoDigitYear ? "yyMMddHHmmss'Z'" : "yyyyMMddHHmmss'Z'")
                 .format(utc);
-        return der(twoDigitYear ? SHORT_DATE : LONG_DATE, text.getBytes(StandardCharsets.US_ASCII));
+        return der(twoDigitYear ? UTC_TIME_TAG : GENERALIZED_TIME_TAG, text.getBytes(StandardCharsets.US_ASCII));
     }
 
     /**
@@ -86,11 +86,11 @@ final class Certificates {
         if (length < 0x80) {
             encoded.write(length);
         } else {
-            byte[] digits = BigInteger.valueOf(length).toByteArray();
+            byte[] lengthBytes = BigInteger.valueOf(length).toByteArray();
             // Skip the sign byte that BigInteger may add.
-            int skipped = digits[0] == 0 ? 1 : 0;
-            encoded.write(0x80 | (digits.length - skipped));
-            encoded.write(digits, skipped, digits.length - skipped);
+            int signBytes = lengthBytes[0] == 0 ? 1 : 0;
+            encoded.write(0x80 | (lengthBytes.length - signBytes));
+            encoded.write(lengthBytes, signBytes, lengthBytes.length - signBytes);
         }
         encoded.writeBytes(content.toByteArray());
         return encoded.toByteArray();

@@ -28,7 +28,7 @@ public final class DeviceJoiner {
     /** Stays below the 10 s for which {@code aionctl} waits. */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(8);
 
-    private final Supplier<String> name;
+    private final Supplier<String> ownName;
     private final DeviceTls tls;
     private final TlsHandshaker handshaker;
     private final TrustedDevices devices;
@@ -39,14 +39,14 @@ public final class DeviceJoiner {
     private volatile @Nullable HttpProxy proxy;
 
     DeviceJoiner(
-            Supplier<String> name,
+            Supplier<String> ownName,
             DeviceTls tls,
             TlsHandshaker handshaker,
             TrustedDevices devices,
             MasterChoice masterChoice,
             Admissions admissions,
             PlainSockets plainSockets) {
-        this.name = name;
+        this.ownName = ownName;
         this.tls = tls;
         this.handshaker = handshaker;
         this.devices = devices;
@@ -64,42 +64,42 @@ public final class DeviceJoiner {
      * Creates an invitation for one device.
      *
      * @param host the address at which the other device reaches this one
-     * @param allowed the microservices that the other device may send to
+     * @param allowedServices the microservices that the other device may send to
      * @return a code for {@link #join}
      */
-    public String invite(String host, int port, Set<String> allowed) {
-        return new JoinCode(host, port, invitations.add(allowed).letters()).toString();
+    public String invite(String host, int port, Set<String> allowedServices) {
+        return new JoinCode(host, port, invitations.create(allowedServices).secret()).toString();
     }
 
     /** Replaces the shared invitation. The returned code includes the fingerprint of this device's key. */
-    public String inviteMany(String host, int port, int count, int days) throws IOException {
-        return new JoinCode(host, port, admissions.invite(count, days)) + "+"
-                + Admissions.id(tls.key().id());
+    public String inviteMany(String host, int port, int maxDevices, int validityDays) throws IOException {
+        return new JoinCode(host, port, admissions.invite(maxDevices, validityDays)) + "+"
+                + Admissions.fingerprint(tls.key().encodedPublicKey());
     }
 
     /**
      * Joins the device that issued the code.
      *
-     * @param allowed the microservices that the inviting device may send to
+     * @param allowedServices the microservices that the inviting device may send to
      * @throws IllegalArgumentException if the code is malformed
      * @throws IOException with a message for the operator, if joining fails
      */
-    public TrustedDevice join(String text, Set<String> allowed) throws IOException {
+    public TrustedDevice join(String codeText, Set<String> allowedServices) throws IOException {
         // The code of a shared invitation has the form CODE+FINGERPRINT.
-        String[] parts = text.strip().split("\\+", 2);
+        String[] parts = codeText.strip().split("\\+", 2);
         JoinCode code = JoinCode.parse(parts[0]);
         try (TlsSocket socket =
-                        handshaker.dial(connect(code.host(), code.port(), JOIN_TIMEOUT), JOIN_TIMEOUT, DeviceTls.JOIN);
+                        handshaker.handshakeAsClient(connect(code.host(), code.port(), JOIN_TIMEOUT), JOIN_TIMEOUT, DeviceTls.ALPN_JOIN);
                 SocketDeadline _ = new SocketDeadline(socket, JOIN_TIMEOUT)) {
-            JoinHandshake handshake = new JoinHandshake(tls.key().id(), name.get(), devices);
-            TrustedDevice joined = parts.length == 2
-                    ? handshake.asApplicant(socket, code.letters(), parts[1])
-                    : handshake.asJoiner(socket, code.letters(), allowed);
+            JoinHandshake handshake = new JoinHandshake(tls.key().encodedPublicKey(), ownName.get(), devices);
+            TrustedDevice joinedDevice = parts.length == 2
+                    ? handshake.runAsApplicant(socket, code.secret(), parts[1])
+                    : handshake.runAsJoiner(socket, code.secret(), allowedServices);
             plainSockets.closeAll();
             // Remember the address, in case that device becomes this one's master.
-            masterChoice.storeAddress(new MasterAddress(joined.name(), code.host(), code.port()));
-            LOG.info("joined device {} at {}", joined.name(), code.host());
-            return joined;
+            masterChoice.storeAddress(new MasterAddress(joinedDevice.name(), code.host(), code.port()));
+            LOG.info("joined device {} at {}", joinedDevice.name(), code.host());
+            return joinedDevice;
         } catch (DeviceRefusedException e) {
             throw e;
         } catch (IOException e) {
@@ -117,7 +117,7 @@ public final class DeviceJoiner {
     /** Opens a TCP connection, through the proxy if one is set. */
     Socket connect(String host, int port, Duration timeout) throws IOException {
         return proxy instanceof HttpProxy httpProxy
-                ? httpProxy.tunnel(host, port, timeout)
+                ? httpProxy.openTunnel(host, port, timeout)
                 : TlsHandshaker.connectTcp(host, port, timeout);
     }
 
@@ -125,17 +125,17 @@ public final class DeviceJoiner {
      * Runs the inviting side of a join. After success, closes all unencrypted connections, because a joined device must
      * use TLS. Always returns empty, because this connection carries no kanban.
      */
-    Optional<AcceptedSocket> acceptJoin(TlsSocket accepted) {
-        try (accepted) {
-            new JoinHandshake(tls.key().id(), name.get(), devices)
-                    .asInviter(accepted, invitations, admissions)
-                    .ifPresent(joined -> {
+    Optional<AcceptedSocket> acceptJoin(TlsSocket socket) {
+        try (socket) {
+            new JoinHandshake(tls.key().encodedPublicKey(), ownName.get(), devices)
+                    .runAsInviter(socket, invitations, admissions)
+                    .ifPresent(joinedDevice -> {
                         plainSockets.closeAll();
-                        LOG.info("device {} has joined, from {}", joined.name(), accepted.getRemoteSocketAddress());
+                        LOG.info("device {} has joined, from {}", joinedDevice.name(), socket.getRemoteSocketAddress());
                     });
-            accepted.shutdownOutput();
+            socket.shutdownOutput();
         } catch (IOException e) {
-            LOG.warn("a device at {} has not joined: {}", accepted.getRemoteSocketAddress(), e.getMessage());
+            LOG.warn("a device at {} has not joined: {}", socket.getRemoteSocketAddress(), e.getMessage());
         }
         return Optional.empty();
     }

@@ -22,7 +22,7 @@ public final class DeviceKey {
 
     static final String ALGORITHM = "EC";
 
-    private static final String FORMAT = "AION-KEY 1";
+    private static final String FORMAT_LINE = "AION-KEY 1";
     /** Every TLS library supports this curve. */
     private static final String CURVE = "secp256r1";
 
@@ -44,8 +44,8 @@ public final class DeviceKey {
         try {
             Files.createDirectories(folder);
             byte[] content =
-                    Files.exists(file) ? Files.readAllBytes(file) : CreateOnceFile.readOrCreate(file, newKeyFile());
-            return read(new String(content, StandardCharsets.US_ASCII).lines().toList());
+                    Files.exists(file) ? Files.readAllBytes(file) : CreateOnceFile.readOrCreate(file, generateKeyFileContent());
+            return parse(new String(content, StandardCharsets.US_ASCII).lines().toList());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(
                     "the key of this device in " + file + " is damaged; restore the file, or delete " + folder
@@ -68,15 +68,15 @@ public final class DeviceKey {
     /**
      * Generates the content of a key file. It includes the public key, which Java cannot derive from the private key.
      */
-    private static byte[] newKeyFile() throws GeneralSecurityException {
+    private static byte[] generateKeyFileContent() throws GeneralSecurityException {
         KeyPair pair = generatePair();
-        return String.join("\n", FORMAT, base64(pair.getPrivate().getEncoded()), id(pair.getPublic()), "")
+        return String.join("\n", FORMAT_LINE, base64(pair.getPrivate().getEncoded()), encodedPublicKey(pair.getPublic()), "")
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static DeviceKey read(List<String> lines) throws GeneralSecurityException {
-        if (lines.size() != 3 || !lines.getFirst().equals(FORMAT)) {
-            throw new IllegalArgumentException("not " + FORMAT);
+    private static DeviceKey parse(List<String> lines) throws GeneralSecurityException {
+        if (lines.size() != 3 || !lines.getFirst().equals(FORMAT_LINE)) {
+            throw new IllegalArgumentException("not " + FORMAT_LINE);
         }
         KeyFactory factory = KeyFactory.getInstance(ALGORITHM);
         return new DeviceKey(
@@ -91,13 +91,13 @@ public final class DeviceKey {
     }
 
     /** Encodes a public key in Base64, the form in which other devices store it. */
-    static String id(PublicKey key) {
+    static String encodedPublicKey(PublicKey key) {
         return base64(key.getEncoded());
     }
 
     /** Returns this device's public key in Base64. */
-    public String id() {
-        return id(publicKey);
+    public String encodedPublicKey() {
+        return encodedPublicKey(publicKey);
     }
 
     PublicKey publicKey() {

@@ -34,25 +34,25 @@ import org.jspecify.annotations.Nullable;
 final class DeviceTls {
 
     /** The ALPN protocol for kanban and files. */
-    static final String DEVICE = "aion-device/1";
+    static final String ALPN_DEVICE = "aion-device/1";
     /** The ALPN protocol for joining two devices. */
-    static final String JOIN = "aion-join/1";
+    static final String ALPN_JOIN = "aion-join/1";
 
     /** The ALPN protocol by which a worker reports to its master and gets its services.yml. */
-    static final String WORKER = "aion-worker/1";
+    static final String ALPN_WORKER = "aion-worker/1";
 
     /** A certificate's validity, as a multiple of the renewal period. */
     private static final int VALIDITY_PERIODS = 3;
 
-    private static final List<String> JAVA_CIPHERS = List.of("TLS_CHACHA20_POLY1305_SHA256");
+    private static final List<String> FALLBACK_CIPHERS = List.of("TLS_CHACHA20_POLY1305_SHA256");
 
     /**
      * The TLS contexts for one certificate.
      *
      * @param clients the client contexts, by ALPN protocol
-     * @param made the creation time, from {@link System#nanoTime()}
+     * @param createdAtNanos the creation time, from {@link System#nanoTime()}
      */
-    record Contexts(SslContext server, Map<String, SslContext> clients, long made) {
+    record Contexts(SslContext server, Map<String, SslContext> clients, long createdAtNanos) {
         void release() {
             // Open connections are not affected, because each holds its own reference to its context.
             Stream.concat(Stream.of(server), clients.values().stream()).forEach(ReferenceCountUtil::release);
@@ -60,7 +60,7 @@ final class DeviceTls {
     }
 
     private final Path folder;
-    private final Duration period;
+    private final Duration renewalPeriod;
     private final Clock clock;
     private @Nullable DeviceKey key;
     private @Nullable Contexts contexts;
@@ -69,11 +69,11 @@ final class DeviceTls {
      * Creates an instance that loads its key on demand.
      *
      * @param folder the folder of this device's key
-     * @param period the interval at which the certificate is renewed
+     * @param renewalPeriod the interval at which the certificate is renewed
      */
-    DeviceTls(Path folder, Duration period, Clock clock) {
+    DeviceTls(Path folder, Duration renewalPeriod, Clock clock) {
         this.folder = folder;
-        this.period = period;
+        this.renewalPeriod = renewalPeriod;
         this.clock = clock;
     }
 
@@ -85,19 +85,19 @@ final class DeviceTls {
     }
 
     /** Creates an engine for an incoming connection. */
-    SSLEngine server() throws IOException {
+    SSLEngine forServer() throws IOException {
         return contexts().server().newEngine(UnpooledByteBufAllocator.DEFAULT);
     }
 
-    /** Creates an engine for an outgoing connection with {@link #DEVICE}, {@link #JOIN} or {@link #WORKER}. */
-    SSLEngine client(String protocol) throws IOException {
+    /** Creates an engine for an outgoing connection with {@link #ALPN_DEVICE}, {@link #ALPN_JOIN} or {@link #ALPN_WORKER}. */
+    SSLEngine forClient(String protocol) throws IOException {
         return Objects.requireNonNull(contexts().clients().get(protocol)).newEngine(UnpooledByteBufAllocator.DEFAULT);
     }
 
     /** Returns the contexts, and renews them when due. The first call is slow. */
     synchronized Contexts contexts() throws IOException {
         Contexts current = contexts;
-        if (current == null || System.nanoTime() - current.made() >= period.toNanos()) {
+        if (current == null || System.nanoTime() - current.createdAtNanos() >= renewalPeriod.toNanos()) {
             Contexts old = current;
             current = createContexts();
             contexts = current;
@@ -110,52 +110,52 @@ final class DeviceTls {
 
     /** Creates contexts with a new certificate for the same device key. */
     private Contexts createContexts() throws IOException {
-        DeviceKey device = key();
+        DeviceKey deviceKey = key();
         Instant now = clock.instant();
         try {
             X509Certificate certificate = Certificates.selfSigned(
-                    device.publicKey(),
-                    device.privateKey(),
-                    now.minus(period),
-                    now.plus(period.multipliedBy(VALIDITY_PERIODS)));
+                    deviceKey.publicKey(),
+                    deviceKey.privateKey(),
+                    now.minus(renewalPeriod),
+                    now.plus(renewalPeriod.multipliedBy(VALIDITY_PERIODS)));
             return new Contexts(
-                    context(
-                            SslContextBuilder.forServer(device.privateKey(), certificate)
+                    buildContext(
+                            SslContextBuilder.forServer(deviceKey.privateKey(), certificate)
                                     .clientAuth(ClientAuth.REQUIRE),
-                            DEVICE,
-                            JOIN,
-                            WORKER),
+                            ALPN_DEVICE,
+                            ALPN_JOIN,
+                            ALPN_WORKER),
                     Map.of(
-                            DEVICE,
-                            client(device, certificate, DEVICE),
-                            JOIN,
-                            client(device, certificate, JOIN),
-                            WORKER,
-                            client(device, certificate, WORKER)),
+                            ALPN_DEVICE,
+                            forClient(deviceKey, certificate, ALPN_DEVICE),
+                            ALPN_JOIN,
+                            forClient(deviceKey, certificate, ALPN_JOIN),
+                            ALPN_WORKER,
+                            forClient(deviceKey, certificate, ALPN_WORKER)),
                     System.nanoTime());
         } catch (GeneralSecurityException e) {
             throw new IOException("the certificate of this device can't be made: " + e.getMessage(), e);
         }
     }
 
-    private static SslContext client(DeviceKey device, X509Certificate certificate, String protocol)
+    private static SslContext forClient(DeviceKey deviceKey, X509Certificate certificate, String protocol)
             throws IOException {
-        return context(
+        return buildContext(
                 SslContextBuilder.forClient()
-                        .keyManager(device.privateKey(), certificate)
+                        .keyManager(deviceKey.privateKey(), certificate)
                         // Skip host name verification, because the key identifies the peer.
                         .endpointIdentificationAlgorithm(null),
                 protocol);
     }
 
     /** Builds a context that accepts any key. Whether the key is trusted is checked after the handshake. */
-    private static SslContext context(SslContextBuilder builder, String... protocols) throws IOException {
-        boolean openssl = OpenSsl.isAvailable();
-        return builder.sslProvider(openssl ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK)
+    private static SslContext buildContext(SslContextBuilder builder, String... protocols) throws IOException {
+        boolean hasBoringSsl = OpenSsl.isAvailable();
+        return builder.sslProvider(hasBoringSsl ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK)
                 // The key store exists only in memory. JKS avoids the 0.1 s that the default type spends on password
                 // hashing.
                 .keyStoreType("JKS")
-                .ciphers(openssl ? null : JAVA_CIPHERS)
+                .ciphers(hasBoringSsl ? null : FALLBACK_CIPHERS)
                 .protocols("TLSv1.3")
                 .trustManager(new AnyKeyTrustManager())
                 .applicationProtocolConfig(new ApplicationProtocolConfig(

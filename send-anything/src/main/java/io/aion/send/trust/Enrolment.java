@@ -19,10 +19,10 @@ public final class Enrolment implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Enrolment.class);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
-    private final String invitation;
+    private final String invitationCode;
     private final TrustedSockets sockets;
     private final ServiceBrokerClient broker;
-    private final MasterLink link;
+    private final MasterLink masterLink;
     private final Runnable onJoined;
     private final Thread thread = Thread.ofVirtual().name("enrolment").unstarted(this::run);
 
@@ -32,11 +32,11 @@ public final class Enrolment implements AutoCloseable {
      * @param onJoined opens the port for other devices
      */
     public Enrolment(
-            String invitation, TrustedSockets sockets, ServiceBrokerClient broker, MasterLink link, Runnable onJoined) {
-        this.invitation = invitation;
+            String invitationCode, TrustedSockets sockets, ServiceBrokerClient broker, MasterLink masterLink, Runnable onJoined) {
+        this.invitationCode = invitationCode;
         this.sockets = sockets;
         this.broker = broker;
-        this.link = link;
+        this.masterLink = masterLink;
         this.onJoined = onJoined;
     }
 
@@ -48,7 +48,7 @@ public final class Enrolment implements AutoCloseable {
     private void run() {
         String lastError = "";
         try {
-            while (!invitation.isEmpty() && sockets.masterChoice().master().isEmpty()) {
+            while (!invitationCode.isEmpty() && sockets.masterChoice().master().isEmpty()) {
                 try {
                     join();
                 } catch (IOException | IllegalArgumentException e) {
@@ -69,12 +69,12 @@ public final class Enrolment implements AutoCloseable {
      * so that an interrupted enrolment is repeated in full.
      */
     private void join() throws IOException, InterruptedException {
-        TrustedDevice master = sockets.joiner().join(invitation, Set.of());
+        TrustedDevice master = sockets.joiner().join(invitationCode, Set.of());
         broker.apply(
                 master.name(),
                 "deviceName: " + JsonMapper.shared().writeValueAsString(master.knownAs()) + "\nmicroservices: {}\n");
         onJoined.run();
-        link.setManagedBy(master.name(), true);
+        masterLink.setManagedBy(master.name(), true);
     }
 
     @Override

@@ -23,13 +23,13 @@ import org.springframework.util.StringUtils;
 public final class HttpProxy implements HeartbeatProxy {
 
     private static final int MAX_HEADER_BYTES = 16 << 10;
-    private static final Pattern STATUS = Pattern.compile("HTTP/\\S+ (\\d{3})");
-    private static final Pattern URL = Pattern.compile("http://(?:(.+)@)?([^@/\\s]+):(\\d{1,5})/?");
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\S+ (\\d{3})");
+    private static final Pattern PROXY_URL = Pattern.compile("http://(?:(.+)@)?([^@/\\s]+):(\\d{1,5})/?");
 
     private final String host;
     private final int port;
     /** The complete Proxy-Authorization header line, or an empty string if the URL has no credentials. */
-    private final String authorization;
+    private final String authorizationHeader;
 
     /**
      * Parses the proxy's URL.
@@ -38,14 +38,14 @@ public final class HttpProxy implements HeartbeatProxy {
      *     password
      */
     public HttpProxy(String url) {
-        Matcher parts = URL.matcher(url);
+        Matcher parts = PROXY_URL.matcher(url);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
                     "aion.send-anything.proxy must be http://HOST:PORT or http://USER:PASSWORD@HOST:PORT");
         }
         host = parts.group(2);
         port = Integer.parseInt(parts.group(3));
-        authorization = parts.group(1) == null
+        authorizationHeader = parts.group(1) == null
                 ? ""
                 : "Proxy-Authorization: Basic "
                         + Base64.getEncoder()
@@ -55,16 +55,16 @@ public final class HttpProxy implements HeartbeatProxy {
     }
 
     /** Opens a tunnel. The proxy resolves the host name, because a device behind a proxy often cannot. */
-    Socket tunnel(String toHost, int toPort, Duration timeout) throws IOException {
-        String target = (toHost.contains(":") ? "[" + toHost + "]" : toHost) + ":" + toPort;
+    Socket openTunnel(String targetHost, int targetPort, Duration timeout) throws IOException {
+        String target = (targetHost.contains(":") ? "[" + targetHost + "]" : targetHost) + ":" + targetPort;
         try {
             Socket socket = TlsHandshaker.connectTcp(host, port, timeout);
             try (SocketDeadline _ = new SocketDeadline(socket, timeout)) {
-                String request = "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n" + authorization + "\r\n";
+                String request = "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n" + authorizationHeader + "\r\n";
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-                String status = readStatusLine(socket.getInputStream());
-                if (!status.matches("HTTP/\\S+ 2\\d\\d.*")) {
-                    throw new IOException("it answers '" + status + "'; it must allow CONNECT to " + target);
+                String statusLine = readStatusLine(socket.getInputStream());
+                if (!statusLine.matches("HTTP/\\S+ 2\\d\\d.*")) {
+                    throw new IOException("it answers '" + statusLine + "'; it must allow CONNECT to " + target);
                 }
                 return socket;
             } catch (IOException e) {
@@ -82,34 +82,34 @@ public final class HttpProxy implements HeartbeatProxy {
     }
 
     /** Sends a GET request through the proxy, and returns the status code. */
-    int get(URI url, Duration timeout, SSLSocketFactory tls) throws IOException {
+    int get(URI url, Duration timeout, SSLSocketFactory tlsFactory) throws IOException {
         if (url.getHost() == null || !url.toString().matches("(?i)https?:.*")) {
             throw new IllegalArgumentException("not a URL of HTTP");
         }
-        boolean secure = url.getScheme().equalsIgnoreCase("https");
+        boolean isHttps = url.getScheme().equalsIgnoreCase("https");
         // Remove the brackets around an IPv6 address.
-        String name = url.getHost().replaceAll("[\\[\\]]", "");
+        String targetHost = url.getHost().replaceAll("[\\[\\]]", "");
         int tlsPort = url.getPort() < 0 ? 443 : url.getPort();
         String authority = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
-        String request = (url.getRawPath().isEmpty() ? "/" : "") + url.toURL().getFile() + " HTTP/1.1\r\nHost: "
+        String pathAndHeaders = (url.getRawPath().isEmpty() ? "/" : "") + url.toURL().getFile() + " HTTP/1.1\r\nHost: "
                 + authority + "\r\nUser-Agent: AION\r\nConnection: close\r\n";
-        try (Socket socket = secure ? tunnel(name, tlsPort, timeout) : TlsHandshaker.connectTcp(host, port, timeout);
+        try (Socket socket = isHttps ? openTunnel(targetHost, tlsPort, timeout) : TlsHandshaker.connectTcp(host, port, timeout);
                 SocketDeadline _ = new SocketDeadline(socket, timeout)) {
-            if (!secure) {
+            if (!isHttps) {
                 // Let the proxy forward a plain HTTP request, because most proxies open no tunnel to port 80.
-                return sendRequest(socket, "GET http://" + authority + request + authorization);
+                return sendRequest(socket, "GET http://" + authority + pathAndHeaders + authorizationHeader);
             }
-            SSLSocket secured = (SSLSocket) tls.createSocket(socket, name, tlsPort, false);
-            SSLParameters parameters = secured.getSSLParameters();
+            SSLSocket tlsSocket = (SSLSocket) tlsFactory.createSocket(socket, targetHost, tlsPort, false);
+            SSLParameters parameters = tlsSocket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            secured.setSSLParameters(parameters);
-            return sendRequest(secured, "GET " + request);
+            tlsSocket.setSSLParameters(parameters);
+            return sendRequest(tlsSocket, "GET " + pathAndHeaders);
         }
     }
 
     private static int sendRequest(Socket socket, String head) throws IOException {
         socket.getOutputStream().write((head + "\r\n").getBytes(StandardCharsets.UTF_8));
-        Matcher status = STATUS.matcher(readStatusLine(socket.getInputStream()));
+        Matcher status = STATUS_LINE.matcher(readStatusLine(socket.getInputStream()));
         if (!status.lookingAt()) {
             throw new IOException("its answer is not HTTP");
         }

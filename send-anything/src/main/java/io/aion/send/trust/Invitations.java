@@ -14,39 +14,39 @@ final class Invitations {
     /** A code stays valid long enough for an operator to walk to the other device. */
     static final Duration VALIDITY = Duration.ofHours(1);
     /** The maximum number of open codes. The oldest is dropped first. */
-    private static final int MAX_OPEN = 100;
+    private static final int MAX_OPEN_INVITATIONS = 100;
     /** The number of failed attempts that invalidates all codes. It allows for several typos. */
-    private static final int MAX_FAILURES = 20;
+    private static final int MAX_FAILED_ATTEMPTS = 20;
 
     /**
      * An open invitation.
      *
-     * @param allowed the microservices that the joining device may send to
-     * @param until the expiry time on the monotonic clock
+     * @param allowedServices the microservices that the joining device may send to
+     * @param expiresAtNanos the expiry time on the monotonic clock
      */
-    record Invitation(String letters, Set<String> allowed, long until) {}
+    record Invitation(String secret, Set<String> allowedServices, long expiresAtNanos) {}
 
-    private final LongSupplier nanos;
-    private final Deque<Invitation> open = new ArrayDeque<>();
-    private int failures;
+    private final LongSupplier nanoClock;
+    private final Deque<Invitation> openInvitations = new ArrayDeque<>();
+    private int failedAttempts;
 
     /**
      * Creates an empty set.
      *
-     * @param nanos a monotonic clock
+     * @param nanoClock a monotonic clock
      */
-    Invitations(LongSupplier nanos) {
-        this.nanos = nanos;
+    Invitations(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
     }
 
     /** Creates an invitation. */
-    synchronized Invitation add(Set<String> allowed) {
-        if (open.size() >= MAX_OPEN) {
-            open.removeFirst();
+    synchronized Invitation create(Set<String> allowedServices) {
+        if (openInvitations.size() >= MAX_OPEN_INVITATIONS) {
+            openInvitations.removeFirst();
         }
-        Invitation invitation = new Invitation(JoinCode.newSecret(), allowed, nanos.getAsLong() + VALIDITY.toNanos());
-        open.addLast(invitation);
-        failures = 0;
+        Invitation invitation = new Invitation(JoinCode.newSecret(), allowedServices, nanoClock.getAsLong() + VALIDITY.toNanos());
+        openInvitations.addLast(invitation);
+        failedAttempts = 0;
         return invitation;
     }
 
@@ -54,13 +54,13 @@ final class Invitations {
      * Returns the open invitation whose secret a device has proved to know. If there is none, counts a failed attempt.
      */
     synchronized Optional<Invitation> find(Predicate<String> knowsSecret) {
-        long now = nanos.getAsLong();
-        open.removeIf(invitation -> invitation.until() - now <= 0);
-        Optional<Invitation> found = open.stream()
-                .filter(invitation -> knowsSecret.test(invitation.letters()))
+        long now = nanoClock.getAsLong();
+        openInvitations.removeIf(invitation -> invitation.expiresAtNanos() - now <= 0);
+        Optional<Invitation> found = openInvitations.stream()
+                .filter(invitation -> knowsSecret.test(invitation.secret()))
                 .findFirst();
-        if (found.isEmpty() && ++failures >= MAX_FAILURES) {
-            open.clear();
+        if (found.isEmpty() && ++failedAttempts >= MAX_FAILED_ATTEMPTS) {
+            openInvitations.clear();
         }
         return found;
     }
@@ -71,6 +71,6 @@ final class Invitations {
      * @return false if another device has just used it
      */
     synchronized boolean consume(Invitation invitation) {
-        return open.remove(invitation);
+        return openInvitations.remove(invitation);
     }
 }

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
  * The code that an operator copies from one device to another in order to join them.
  *
  * @param host the inviting device's address. It is only a hint, because the secret authenticates the device
- * @param letters 16 characters that encode 80 random bits. That resists brute force, even by someone who has observed a
+ * @param secret 16 characters that encode 80 random bits. That resists brute force, even by someone who has observed a
  *     handshake
  */
-record JoinCode(String host, int port, String letters) {
+record JoinCode(String host, int port, String secret) {
 
     private static final int SECRET_LENGTH = 16;
-    private static final int GROUP = 4;
+    private static final int GROUP_LENGTH = 4;
     /** Crockford's Base32, which omits the easily confused letters I, L, O and U. */
     private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
@@ -26,11 +26,11 @@ record JoinCode(String host, int port, String letters) {
 
     static String newSecret() {
         SecureRandom random = new SecureRandom();
-        StringBuilder letters = new StringBuilder();
+        StringBuilder secret = new StringBuilder();
         for (int i = 0; i < SECRET_LENGTH; i++) {
-            letters.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
+            secret.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }
-        return letters.toString();
+        return secret.toString();
     }
 
     /**
@@ -44,13 +44,13 @@ record JoinCode(String host, int port, String letters) {
             throw new IllegalArgumentException(
                     "a code looks like 192.168.1.20:11012/7K3M-9QXT-2BVN-RH5C; 'aionctl device invite' prints one");
         }
-        String letters = matcher.group(3)
+        String secret = matcher.group(3)
                 .replace("-", "")
                 .toUpperCase(Locale.ROOT)
                 .replace('O', '0')
                 .replace('I', '1')
                 .replace('L', '1');
-        if (letters.length() != SECRET_LENGTH || !letters.chars().allMatch(letter -> ALPHABET.indexOf(letter) >= 0)) {
+        if (secret.length() != SECRET_LENGTH || !secret.chars().allMatch(letter -> ALPHABET.indexOf(letter) >= 0)) {
             throw new IllegalArgumentException("behind the '/' of a code are " + SECRET_LENGTH
                     + " letters and digits, without U; this one has '" + matcher.group(3) + "'");
         }
@@ -58,13 +58,13 @@ record JoinCode(String host, int port, String letters) {
         if (port < 1 || port > 65_535) {
             throw new IllegalArgumentException("the port in a code is 1 to 65535, not " + port);
         }
-        return new JoinCode(matcher.group(1).replaceAll("[\\[\\]]", ""), port, letters);
+        return new JoinCode(matcher.group(1).replaceAll("[\\[\\]]", ""), port, secret);
     }
 
     /** Formats the code for display, with a dash after every fourth character of the secret. */
     @Override
     public String toString() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port + "/"
-                + letters.replaceAll("(.{" + GROUP + "})(?!$)", "$1-");
+                + secret.replaceAll("(.{" + GROUP_LENGTH + "})(?!$)", "$1-");
     }
 }

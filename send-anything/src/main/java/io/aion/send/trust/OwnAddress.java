@@ -11,7 +11,7 @@ import java.util.List;
 public final class OwnAddress {
 
     /** Name prefixes of container and virtual machine interfaces, which are unreachable from outside. */
-    private static final List<String> VIRTUAL_INTERFACES =
+    private static final List<String> VIRTUAL_INTERFACE_PREFIXES =
             List.of("docker", "br-", "veth", "virbr", "cni", "flannel", "cali", "podman", "lxc");
 
     private OwnAddress() {}
@@ -20,20 +20,20 @@ public final class OwnAddress {
      * Returns the listening address, unless it is a wildcard. For a wildcard, returns the address of an external
      * interface, preferring IPv4, or 127.0.0.1 if there is none.
      */
-    public static String guess(InetAddress listening) throws IOException {
-        return listening.isAnyLocalAddress()
+    public static String guess(InetAddress listenAddress) throws IOException {
+        return listenAddress.isAnyLocalAddress()
                 ? NetworkInterface.networkInterfaces()
-                        .filter(network -> VIRTUAL_INTERFACES.stream().noneMatch(network.getName()::startsWith))
+                        .filter(network -> VIRTUAL_INTERFACE_PREFIXES.stream().noneMatch(network.getName()::startsWith))
                         .flatMap(NetworkInterface::inetAddresses)
                         .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                         .min(Comparator.comparing(address -> !(address instanceof Inet4Address)))
-                        .map(OwnAddress::text)
+                        .map(OwnAddress::format)
                         .orElse("127.0.0.1")
-                : text(listening);
+                : format(listenAddress);
     }
 
     /** Formats an address without an IPv6 scope such as {@code %eth0}. */
-    private static String text(InetAddress address) {
+    private static String format(InetAddress address) {
         return address.getHostAddress().replaceFirst("%.*", "");
     }
 }

@@ -15,20 +15,20 @@ final class PendingHandshakes {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingHandshakes.class);
 
-    private final int limit;
-    private final Set<Socket> waiting = new LinkedHashSet<>();
+    private final int maxPending;
+    private final Set<Socket> pendingSockets = new LinkedHashSet<>();
 
-    PendingHandshakes(int limit) {
-        this.limit = limit;
+    PendingHandshakes(int maxPending) {
+        this.maxPending = maxPending;
     }
 
     void add(Socket socket) throws IOException {
         Socket oldest = null;
         synchronized (this) {
-            waiting.add(socket);
-            if (waiting.size() > limit) {
-                oldest = waiting.iterator().next();
-                waiting.remove(oldest);
+            pendingSockets.add(socket);
+            if (pendingSockets.size() > maxPending) {
+                oldest = pendingSockets.iterator().next();
+                pendingSockets.remove(oldest);
             }
         }
         if (oldest != null) {
@@ -38,6 +38,6 @@ final class PendingHandshakes {
     }
 
     synchronized void remove(Socket socket) {
-        waiting.remove(socket);
+        pendingSockets.remove(socket);
     }
 }

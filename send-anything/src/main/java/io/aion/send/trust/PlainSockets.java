@@ -8,11 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Tracks the open unencrypted connections. */
 final class PlainSockets {
 
-    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
     void add(Socket socket) {
-        open.removeIf(Socket::isClosed);
-        open.add(socket);
+        sockets.removeIf(Socket::isClosed);
+        sockets.add(socket);
     }
 
     /**
@@ -21,7 +21,7 @@ final class PlainSockets {
      * automatically.
      */
     void closeAll() {
-        open.removeIf(socket -> {
+        sockets.removeIf(socket -> {
             ConnectionFaults.closeQuietly(socket);
             return true;
         });

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 /**
  * Performs TLS handshakes. The caller decides whether to trust the peer's key.
  *
- * @param closed is notified of each connection that closes
+ * @param onClose is notified of each connection that closes
  */
-record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> closed) {
+record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> onClose) {
 
     static Socket connectTcp(String host, int port, Duration timeout) throws IOException {
         Socket socket = new Socket();
@@ -30,14 +30,14 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> closed) {
     }
 
     /** Performs the client's handshake for an ALPN protocol, on a connected socket. */
-    TlsSocket dial(Socket tcp, Duration timeout, String protocol) throws IOException {
+    TlsSocket handshakeAsClient(Socket tcpSocket, Duration timeout, String protocol) throws IOException {
         // Get the streams before creating the engine. If getting them failed afterwards, nothing would free the
         // engine's native memory.
         TlsSocket socket =
-                new TlsSocket(tcp, tcp.getInputStream(), tcp.getOutputStream(), tls.client(protocol), closed);
-        try (SocketDeadline deadline = new SocketDeadline(tcp, timeout)) {
+                new TlsSocket(tcpSocket, tcpSocket.getInputStream(), tcpSocket.getOutputStream(), tls.forClient(protocol), onClose);
+        try (SocketDeadline deadline = new SocketDeadline(tcpSocket, timeout)) {
             try {
-                return handshake(socket);
+                return handshakeOrClose(socket);
             } catch (IOException e) {
                 throw deadline.isExpired() ? new SocketTimeoutException("no answer in time") : e;
             }
@@ -49,11 +49,11 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> closed) {
      *
      * @param in the socket's input, including any bytes that were already read
      */
-    TlsSocket accept(Socket socket, InputStream in) throws IOException {
-        return handshake(new TlsSocket(socket, in, socket.getOutputStream(), tls.server(), closed));
+    TlsSocket handshakeAsServer(Socket socket, InputStream in) throws IOException {
+        return handshakeOrClose(new TlsSocket(socket, in, socket.getOutputStream(), tls.forServer(), onClose));
     }
 
-    private static TlsSocket handshake(TlsSocket socket) throws IOException {
+    private static TlsSocket handshakeOrClose(TlsSocket socket) throws IOException {
         try {
             socket.handshake();
             return socket;

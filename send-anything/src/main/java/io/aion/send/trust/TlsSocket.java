@@ -38,10 +38,10 @@ final class TlsSocket extends SocketWrapper {
     private final Consumer<TlsSocket> onClose;
     private final ReentrantLock readLock = new ReentrantLock();
     private final ReentrantLock writeLock = new ReentrantLock();
-    private final ByteBuffer netIn =
+    private final ByteBuffer encryptedIn =
             ByteBuffer.allocate(RECORDS_PER_IO * RECORD_BYTES).flip();
-    private final ByteBuffer appIn = ByteBuffer.allocate(RECORD_BYTES).flip();
-    private final ByteBuffer netOut = ByteBuffer.allocate(RECORDS_PER_IO * RECORD_BYTES);
+    private final ByteBuffer decryptedIn = ByteBuffer.allocate(RECORD_BYTES).flip();
+    private final ByteBuffer encryptedOut = ByteBuffer.allocate(RECORDS_PER_IO * RECORD_BYTES);
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean outputClosed;
 
@@ -62,28 +62,28 @@ final class TlsSocket extends SocketWrapper {
     void handshake() throws IOException {
         engine.beginHandshake();
         while (true) {
-            HandshakeStatus next = engine.getHandshakeStatus();
-            if (next == HandshakeStatus.NOT_HANDSHAKING || next == HandshakeStatus.FINISHED) {
+            HandshakeStatus handshakeStatus = engine.getHandshakeStatus();
+            if (handshakeStatus == HandshakeStatus.NOT_HANDSHAKING || handshakeStatus == HandshakeStatus.FINISHED) {
                 return;
             }
-            if (next == HandshakeStatus.NEED_WRAP || next == HandshakeStatus.NEED_TASK) {
-                advanceHandshake(next);
+            if (handshakeStatus == HandshakeStatus.NEED_WRAP || handshakeStatus == HandshakeStatus.NEED_TASK) {
+                advanceHandshake(handshakeStatus);
                 continue;
             }
             // Unwrap even without new input: the engine may still hold bytes that it read before it ran a delegated
             // task.
-            Status status = engine.unwrap(netIn, appIn.clear()).getStatus();
-            appIn.flip();
-            boolean needsInput = status == Status.BUFFER_UNDERFLOW && engine.getHandshakeStatus() == next;
-            if (status == Status.CLOSED || needsInput && !fill()) {
+            Status status = engine.unwrap(encryptedIn, decryptedIn.clear()).getStatus();
+            decryptedIn.flip();
+            boolean needsInput = status == Status.BUFFER_UNDERFLOW && engine.getHandshakeStatus() == handshakeStatus;
+            if (status == Status.CLOSED || needsInput && !readFromNetwork()) {
                 throw new SSLException("the other side has ended the connection");
             }
         }
     }
 
-    /** Returns the peer's public key, in the format of {@link DeviceKey#id()}. */
+    /** Returns the peer's public key, in the format of {@link DeviceKey#encodedPublicKey()}. */
     String peerKey() throws IOException {
-        return AnyKeyTrustManager.key(engine.getSession());
+        return AnyKeyTrustManager.peerKey(engine.getSession());
     }
 
     /** Returns the negotiated ALPN protocol. */
@@ -96,56 +96,56 @@ final class TlsSocket extends SocketWrapper {
      *
      * @return false at the end of the stream
      */
-    private boolean decrypt(ByteBuffer into) throws IOException {
+    private boolean decrypt(ByteBuffer target) throws IOException {
         while (true) {
-            Status status = engine.unwrap(netIn, into).getStatus();
+            Status status = engine.unwrap(encryptedIn, target).getStatus();
             if (status == Status.OK) {
                 return true;
             }
             if (status == Status.BUFFER_OVERFLOW) {
                 throw new SSLException("a record is larger than TLS allows");
             }
-            if (status == Status.CLOSED || !fill()) {
+            if (status == Status.CLOSED || !readFromNetwork()) {
                 return false;
             }
         }
     }
 
     /** Reads more encrypted bytes from the network. Returns false at the end of the stream. */
-    private boolean fill() throws IOException {
-        netIn.compact();
+    private boolean readFromNetwork() throws IOException {
+        encryptedIn.compact();
         try {
-            int read = rawIn.read(netIn.array(), netIn.position(), netIn.remaining());
-            netIn.position(netIn.position() + Math.max(0, read));
-            return read > 0;
+            int bytesRead = rawIn.read(encryptedIn.array(), encryptedIn.position(), encryptedIn.remaining());
+            encryptedIn.position(encryptedIn.position() + Math.max(0, bytesRead));
+            return bytesRead > 0;
         } finally {
-            netIn.flip();
+            encryptedIn.flip();
         }
     }
 
-    private int read(byte[] into, int offset, int length) throws IOException {
+    private int read(byte[] buffer, int offset, int length) throws IOException {
         if (length == 0) {
             return 0;
         }
         readLock.lock();
         try {
-            while (!appIn.hasRemaining()) {
+            while (!decryptedIn.hasRemaining()) {
                 if (outputClosed) {
                     // After shutdownOutput, the caller only drains the socket, so nothing is decrypted.
-                    return rawIn.read(into, offset, length);
+                    return rawIn.read(buffer, offset, length);
                 }
                 // If a whole record fits into the caller's array, decrypt straight into it to avoid copying.
-                boolean direct = length >= RECORD_BYTES;
-                ByteBuffer target = direct ? ByteBuffer.wrap(into, offset, length) : appIn.clear();
+                boolean bypassesBuffer = length >= RECORD_BYTES;
+                ByteBuffer target = bypassesBuffer ? ByteBuffer.wrap(buffer, offset, length) : decryptedIn.clear();
                 boolean gotRecord = false;
                 try {
                     gotRecord = decrypt(target);
                 } finally {
-                    if (!direct) {
-                        appIn.flip();
+                    if (!bypassesBuffer) {
+                        decryptedIn.flip();
                     }
                 }
-                if (direct && target.position() > offset) {
+                if (bypassesBuffer && target.position() > offset) {
                     return target.position() - offset;
                 }
                 if (!gotRecord) {
@@ -154,29 +154,29 @@ final class TlsSocket extends SocketWrapper {
                     }
                     return -1;
                 }
-                HandshakeStatus next = engine.getHandshakeStatus();
+                HandshakeStatus handshakeStatus = engine.getHandshakeStatus();
                 // Handle a TLS key update. If another thread is writing, leave the response to that thread.
-                if (next == HandshakeStatus.NEED_TASK || next == HandshakeStatus.NEED_WRAP && writeLock.tryLock()) {
+                if (handshakeStatus == HandshakeStatus.NEED_TASK || handshakeStatus == HandshakeStatus.NEED_WRAP && writeLock.tryLock()) {
                     try {
-                        advanceHandshake(next);
+                        advanceHandshake(handshakeStatus);
                     } finally {
-                        if (next == HandshakeStatus.NEED_WRAP) {
+                        if (handshakeStatus == HandshakeStatus.NEED_WRAP) {
                             writeLock.unlock();
                         }
                     }
                 }
             }
-            int read = Math.min(length, appIn.remaining());
-            appIn.get(into, offset, read);
-            return read;
+            int bytesRead = Math.min(length, decryptedIn.remaining());
+            decryptedIn.get(buffer, offset, bytesRead);
+            return bytesRead;
         } finally {
             readLock.unlock();
         }
     }
 
     /** Sends the engine's pending handshake data, or runs its delegated tasks. */
-    private void advanceHandshake(HandshakeStatus next) throws IOException {
-        if (next == HandshakeStatus.NEED_WRAP) {
+    private void advanceHandshake(HandshakeStatus handshakeStatus) throws IOException {
+        if (handshakeStatus == HandshakeStatus.NEED_WRAP) {
             encrypt(EMPTY);
             flush();
             return;
@@ -202,9 +202,9 @@ final class TlsSocket extends SocketWrapper {
     }
 
     private Status encrypt(ByteBuffer source) throws IOException {
-        SSLEngineResult result = engine.wrap(source, netOut);
+        SSLEngineResult result = engine.wrap(source, encryptedOut);
         if (result.getStatus() == Status.BUFFER_OVERFLOW) {
-            if (netOut.position() == 0) {
+            if (encryptedOut.position() == 0) {
                 throw new SSLException("a record is larger than TLS allows");
             }
             flush();
@@ -213,9 +213,9 @@ final class TlsSocket extends SocketWrapper {
     }
 
     private void flush() throws IOException {
-        int length = netOut.position();
-        netOut.clear();
-        rawOut.write(netOut.array(), 0, length);
+        int length = encryptedOut.position();
+        encryptedOut.clear();
+        rawOut.write(encryptedOut.array(), 0, length);
     }
 
     @Override
@@ -250,13 +250,13 @@ final class TlsSocket extends SocketWrapper {
         return new InputStream() {
             @Override
             public int read() throws IOException {
-                byte[] one = new byte[1];
-                return TlsSocket.this.read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+                byte[] singleByte = new byte[1];
+                return TlsSocket.this.read(singleByte, 0, 1) < 0 ? -1 : singleByte[0] & 0xFF;
             }
 
             @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
-                return TlsSocket.this.read(into, offset, length);
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                return TlsSocket.this.read(buffer, offset, length);
             }
         };
     }
@@ -265,8 +265,8 @@ final class TlsSocket extends SocketWrapper {
     public OutputStream getOutputStream() {
         return new OutputStream() {
             @Override
-            public void write(int one) throws IOException {
-                TlsSocket.this.write(new byte[] {(byte) one}, 0, 1);
+            public void write(int value) throws IOException {
+                TlsSocket.this.write(new byte[] {(byte) value}, 0, 1);
             }
 
             @Override

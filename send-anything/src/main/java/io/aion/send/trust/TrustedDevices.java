@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class TrustedDevices implements JoinedDevices {
 
     private static final Logger LOG = LoggerFactory.getLogger(TrustedDevices.class);
-    private static final String FORMAT = "AION-DEVICES 1";
-    private static final String NEVER = "-";
+    private static final String FORMAT_LINE = "AION-DEVICES 1";
+    private static final String NEVER_SEEN = "-";
     /** Equals the device limit of services.yml. */
     private static final int MAX_DEVICES = 1_000;
     /**
@@ -50,29 +50,29 @@ public final class TrustedDevices implements JoinedDevices {
     private final AtomicFile file;
     private final Clock clock;
     /** Why the file is unreadable, or an empty string. An unreadable file is never overwritten. */
-    private final String fault;
+    private final String loadError;
 
-    private volatile Map<String, TrustedDevice> devices;
+    private volatile Map<String, TrustedDevice> joinedDevices;
     private volatile Permits permits;
     private Instant lastWrite = Instant.EPOCH;
 
-    /** The entries of {@code devices} in services.yml. */
-    private Collection<Device> configured = List.of();
+    /** The entries of {@code joinedDevices} in services.yml. */
+    private Collection<Device> configuredDevices = List.of();
 
     /**
      * The devices that have a {@code publicKey} in services.yml, by name. A joined device with the same name takes
      * precedence.
      */
-    private volatile Map<String, TrustedDevice> configuredKeys = Map.of();
+    private volatile Map<String, TrustedDevice> configuredWithKey = Map.of();
 
     /** Loads the file if it exists. If it is corrupt, logs an error and trusts none of its devices. */
     TrustedDevices(Path file, Clock clock) {
         this.file = AtomicFile.secret(file);
         this.clock = clock;
-        Map<String, TrustedDevice> read = Map.of();
+        Map<String, TrustedDevice> loaded = Map.of();
         String error = "";
         try {
-            read = read(Files.readAllLines(file));
+            loaded = parse(Files.readAllLines(file));
         } catch (NoSuchFileException e) {
             LOG.debug("no other device is trusted yet");
         } catch (IOException | IllegalArgumentException | DateTimeException | IndexOutOfBoundsException e) {
@@ -80,16 +80,16 @@ public final class TrustedDevices implements JoinedDevices {
                     + "); restore the file, or delete it and join all devices again. Then start AION again";
             LOG.error("no other device is trusted: {}", error);
         }
-        fault = error;
-        devices = read;
-        permits = allPermits();
+        loadError = error;
+        joinedDevices = loaded;
+        permits = computePermits();
     }
 
-    private static Map<String, TrustedDevice> read(List<String> lines) {
-        if (lines.isEmpty() || !lines.getFirst().equals(FORMAT)) {
-            throw new IllegalArgumentException("it does not begin with '" + FORMAT + "'");
+    private static Map<String, TrustedDevice> parse(List<String> lines) {
+        if (lines.isEmpty() || !lines.getFirst().equals(FORMAT_LINE)) {
+            throw new IllegalArgumentException("it does not begin with '" + FORMAT_LINE + "'");
         }
-        Map<String, TrustedDevice> read = new TreeMap<>();
+        Map<String, TrustedDevice> parsed = new TreeMap<>();
         for (String line : lines.subList(1, lines.size())) {
             List<String> fields = List.of(line.split("\t"));
             Set<String> allowed = Set.copyOf(fields.subList(4, fields.size()));
@@ -98,16 +98,16 @@ public final class TrustedDevices implements JoinedDevices {
                     fields.get(1),
                     fields.get(2),
                     allowed,
-                    fields.get(3).equals(NEVER) ? null : Instant.parse(fields.get(3)));
-            read.put(device.name(), device);
+                    fields.get(3).equals(NEVER_SEEN) ? null : Instant.parse(fields.get(3)));
+            parsed.put(device.name(), device);
         }
-        return read;
+        return parsed;
     }
 
-    private Permits allPermits() {
+    private Permits computePermits() {
         Map<String, Set<String>> allowed = new HashMap<>();
-        devices.forEach((name, device) -> allowed.put(name, new HashSet<>(device.allowed())));
-        configured.stream()
+        joinedDevices.forEach((name, device) -> allowed.put(name, new HashSet<>(device.allowedServices())));
+        configuredDevices.stream()
                 .filter(device -> findByName(device.name()).isPresent())
                 .forEach(device -> allowed.computeIfAbsent(device.name(), _ -> new HashSet<>())
                         .addAll(device.allow()));
@@ -116,18 +116,18 @@ public final class TrustedDevices implements JoinedDevices {
 
     /** Replaces the {@code publicKey} and {@code allow} settings that come from services.yml. */
     synchronized void configure(Collection<Device> entries, String ownName) {
-        configured = entries;
-        configuredKeys = entries.stream()
+        configuredDevices = entries;
+        configuredWithKey = entries.stream()
                 .filter(device -> !device.publicKey().isEmpty())
                 .collect(Collectors.toUnmodifiableMap(
                         Device::name,
                         device -> new TrustedDevice(device.name(), device.publicKey(), ownName, Set.of(), null)));
-        permits = allPermits();
+        permits = computePermits();
     }
 
     @Override
     public Map<String, String> publicKeys() {
-        return all().stream().collect(Collectors.toMap(TrustedDevice::name, TrustedDevice::key));
+        return joinedDevices().stream().collect(Collectors.toMap(TrustedDevice::name, TrustedDevice::key));
     }
 
     @Override
@@ -137,24 +137,24 @@ public final class TrustedDevices implements JoinedDevices {
 
     @Override
     public String loadError() {
-        return fault;
+        return loadError;
     }
 
     /** Returns the joined devices, sorted by name. */
-    public Collection<TrustedDevice> all() {
-        return devices.values();
+    public Collection<TrustedDevice> joinedDevices() {
+        return joinedDevices.values();
     }
 
     /** Returns the trusted device with this name. */
     public Optional<TrustedDevice> findByName(String name) {
-        return Optional.ofNullable(devices.getOrDefault(name, configuredKeys.get(name)));
+        return Optional.ofNullable(joinedDevices.getOrDefault(name, configuredWithKey.get(name)));
     }
 
     /** Returns the trusted device with this public key. */
     Optional<TrustedDevice> findByKey(String key) {
         return Stream.concat(
-                        devices.values().stream(),
-                        configuredKeys.values().stream().filter(device -> !devices.containsKey(device.name())))
+                        joinedDevices.values().stream(),
+                        configuredWithKey.values().stream().filter(device -> !joinedDevices.containsKey(device.name())))
                 .filter(device -> device.key().equals(key))
                 .findFirst();
     }
@@ -165,13 +165,13 @@ public final class TrustedDevices implements JoinedDevices {
     }
 
     /** Returns why a device cannot join under the name, or an empty string if it can. */
-    String conflict(String name, String key) {
-        if (!TrustedDevice.isName(name)) {
+    String nameConflict(String name, String key) {
+        if (!TrustedDevice.isValidName(name)) {
             return "a device can't be called '" + name + "'; set deviceName in its services.yml";
         }
         return findByName(name)
                         .map(TrustedDevice::key)
-                        .filter(known -> !known.equals(key))
+                        .filter(knownKey -> !knownKey.equals(key))
                         .isPresent()
                 ? "another device called '" + name
                         + "' is joined already. If this one takes its place, run 'aionctl device remove " + name
@@ -187,71 +187,71 @@ public final class TrustedDevices implements JoinedDevices {
      */
     public synchronized TrustedDevice trust(String name, String key, String knownAs, Set<String> allowed)
             throws IOException {
-        Map<String, TrustedDevice> next = new TreeMap<>(devices);
-        Set<String> all = new HashSet<>(allowed);
-        Optional<TrustedDevice> before = findByKey(key);
-        before.ifPresent(known -> {
-            all.addAll(known.allowed());
-            next.remove(known.name());
+        Map<String, TrustedDevice> updated = new TreeMap<>(joinedDevices);
+        Set<String> mergedServices = new HashSet<>(allowed);
+        Optional<TrustedDevice> existing = findByKey(key);
+        existing.ifPresent(previous -> {
+            mergedServices.addAll(previous.allowedServices());
+            updated.remove(previous.name());
         });
-        if (next.size() >= MAX_DEVICES) {
+        if (updated.size() >= MAX_DEVICES) {
             throw new IOException("a device can join " + MAX_DEVICES + " others at most");
         }
         TrustedDevice device = new TrustedDevice(
-                name, key, knownAs, all, before.map(TrustedDevice::seen).orElse(null));
-        next.put(name, device);
-        replace(next);
+                name, key, knownAs, mergedServices, existing.map(TrustedDevice::lastSeen).orElse(null));
+        updated.put(name, device);
+        saveAndApply(updated);
         return device;
     }
 
     /**
      * Changes the microservices that a device may send to.
      *
-     * @param replace whether to replace the permissions instead of adding to them
+     * @param replaceExisting whether to replace the permissions instead of adding to them
      * @return empty if no such device has joined
      */
-    public synchronized Optional<TrustedDevice> allow(String name, Set<String> services, boolean replace)
+    public synchronized Optional<TrustedDevice> allow(String name, Set<String> services, boolean replaceExisting)
             throws IOException {
-        TrustedDevice before = devices.get(name);
-        if (before == null) {
+        TrustedDevice existing = joinedDevices.get(name);
+        if (existing == null) {
             return Optional.empty();
         }
-        Set<String> all = new HashSet<>(services);
-        if (!replace) {
-            all.addAll(before.allowed());
+        Set<String> mergedServices = new HashSet<>(services);
+        if (!replaceExisting) {
+            mergedServices.addAll(existing.allowedServices());
         }
-        TrustedDevice device = before.withAllowed(all);
-        Map<String, TrustedDevice> next = new TreeMap<>(devices);
-        next.put(name, device);
-        replace(next);
+        TrustedDevice device = existing.withAllowedServices(mergedServices);
+        Map<String, TrustedDevice> updated = new TreeMap<>(joinedDevices);
+        updated.put(name, device);
+        saveAndApply(updated);
         return Optional.of(device);
     }
 
     /** Removes a joined device, and returns whether there was one. A key in services.yml stays trusted. */
     synchronized boolean remove(String name) throws IOException {
-        Map<String, TrustedDevice> next = new TreeMap<>(devices);
-        if (next.remove(name) == null) {
+        Map<String, TrustedDevice> updated = new TreeMap<>(joinedDevices);
+        if (updated.remove(name) == null) {
             return false;
         }
-        replace(next);
+        saveAndApply(updated);
         return true;
     }
 
     /** Updates a device's last-seen time. */
     synchronized void markSeen(String name) {
-        TrustedDevice before = devices.get(name);
-        if (before == null) {
+        TrustedDevice existing = joinedDevices.get(name);
+        if (existing == null) {
             return;
         }
         Instant now = clock.instant();
-        Map<String, TrustedDevice> next = new TreeMap<>(devices);
-        next.put(name, before.withSeen(now));
-        Instant last = before.seen();
-        boolean write = last == null
-                || Stream.of(last, lastWrite)
+        Map<String, TrustedDevice> updated = new TreeMap<>(joinedDevices);
+        updated.put(name, existing.withLastSeen(now));
+        Instant lastSeen = existing.lastSeen();
+        boolean shouldSave = lastSeen == null
+                || Stream.of(lastSeen, lastWrite)
                         .anyMatch(time -> Duration.between(time, now).abs().compareTo(LAST_SEEN_RESOLUTION) > 0);
-        devices = next;
-        if (write) {
+        joinedDevices = updated;
+        if (shouldSave) {
             saveLastSeen();
         }
     }
@@ -260,30 +260,30 @@ public final class TrustedDevices implements JoinedDevices {
     synchronized void saveLastSeen() {
         lastWrite = clock.instant();
         try {
-            if (!devices.isEmpty()) {
-                write(devices);
+            if (!joinedDevices.isEmpty()) {
+                write(joinedDevices);
             }
         } catch (IOException e) {
             LOG.warn("the dates of connections with other devices can't be written to {}: {}", file, e.toString());
         }
     }
 
-    private void replace(Map<String, TrustedDevice> next) throws IOException {
-        if (!fault.isEmpty()) {
-            throw new IOException(fault);
+    private void saveAndApply(Map<String, TrustedDevice> updated) throws IOException {
+        if (!loadError.isEmpty()) {
+            throw new IOException(loadError);
         }
-        write(next);
-        devices = next;
-        permits = allPermits();
+        write(updated);
+        joinedDevices = updated;
+        permits = computePermits();
     }
 
-    private void write(Map<String, TrustedDevice> next) throws IOException {
-        List<String> lines = new ArrayList<>(List.of(FORMAT));
-        for (TrustedDevice device : next.values()) {
-            Instant seen = device.seen();
+    private void write(Map<String, TrustedDevice> devicesToWrite) throws IOException {
+        List<String> lines = new ArrayList<>(List.of(FORMAT_LINE));
+        for (TrustedDevice device : devicesToWrite.values()) {
+            Instant lastSeen = device.lastSeen();
             List<String> fields = new ArrayList<>(
-                    List.of(device.name(), device.key(), device.knownAs(), seen == null ? NEVER : seen.toString()));
-            fields.addAll(device.allowed());
+                    List.of(device.name(), device.key(), device.knownAs(), lastSeen == null ? NEVER_SEEN : lastSeen.toString()));
+            fields.addAll(device.allowedServices());
             lines.add(String.join("\t", fields));
         }
         file.write(String.join("\n", lines) + "\n");

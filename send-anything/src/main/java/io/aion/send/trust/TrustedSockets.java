@@ -37,10 +37,10 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     /** Limits concurrent handshakes, each of which takes up to 250 kB of memory. */
     private static final int MAX_HANDSHAKES = 32;
     /** Limits the connections that have sent nothing yet. Each takes only a file descriptor and a virtual thread. */
-    static final int MAX_SILENT = 256;
+    static final int MAX_AWAITING_FIRST_BYTE = 256;
 
-    private final Supplier<String> name;
-    private final boolean plainText;
+    private final Supplier<String> ownName;
+    private final boolean plainTextAllowed;
     private final DeviceTls tls;
     private final TlsHandshaker handshaker;
     private final TrustedDevices devices;
@@ -48,31 +48,31 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private final DeviceJoiner joiner;
     private final PendingHandshakes handshakes = new PendingHandshakes(MAX_HANDSHAKES);
     /** Connections that have sent nothing yet are counted separately, so that they cannot evict a real handshake. */
-    private final PendingHandshakes silent = new PendingHandshakes(MAX_SILENT);
+    private final PendingHandshakes awaitingFirstByte = new PendingHandshakes(MAX_AWAITING_FIRST_BYTE);
 
     /** The authenticated connections, each with the name of the other device. */
-    private final Map<TlsSocket, String> open = new ConcurrentHashMap<>();
+    private final Map<TlsSocket, String> deviceBySocket = new ConcurrentHashMap<>();
 
-    private final PlainSockets plain = new PlainSockets();
+    private final PlainSockets plainSockets = new PlainSockets();
     private volatile Consumer<AcceptedSocket> workerHandler = accepted -> ConnectionFaults.closeQuietly(accepted.socket());
 
     /**
      * Loads the trusted devices. This device's key is created on first use.
      *
      * @param folder the folder of the key and the list of trusted devices
-     * @param name provides this device's current name
-     * @param plainText whether to allow unencrypted connections with devices that have not joined
-     * @param renewal the interval at which this device's certificate is renewed
+     * @param ownName provides this device's current name
+     * @param plainTextAllowed whether to allow unencrypted connections with devices that have not joined
+     * @param renewalPeriod the interval at which this device's certificate is renewed
      */
-    public TrustedSockets(Path folder, Supplier<String> name, boolean plainText, Duration renewal, Clock clock) {
-        this.name = name;
-        this.plainText = plainText;
-        tls = new DeviceTls(folder, renewal, clock);
+    public TrustedSockets(Path folder, Supplier<String> ownName, boolean plainTextAllowed, Duration renewalPeriod, Clock clock) {
+        this.ownName = ownName;
+        this.plainTextAllowed = plainTextAllowed;
+        tls = new DeviceTls(folder, renewalPeriod, clock);
         handshaker = new TlsHandshaker(tls, this::onClosed);
         devices = new TrustedDevices(folder.resolve("trusted"), clock);
         masterChoice = new MasterChoice(folder.resolve("master"), devices);
-        Admissions admissions = new Admissions(folder.resolve("invitation"), devices, name, clock);
-        joiner = new DeviceJoiner(name, tls, handshaker, devices, masterChoice, admissions, plain);
+        Admissions admissions = new Admissions(folder.resolve("invitation"), devices, ownName, clock);
+        joiner = new DeviceJoiner(ownName, tls, handshaker, devices, masterChoice, admissions, plainSockets);
     }
 
     /**
@@ -94,13 +94,13 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     /** Sets the handler for connections from workers. The handler blocks until its connection ends. */
-    public void onWorker(Consumer<AcceptedSocket> server) {
-        workerHandler = server;
+    public void setWorkerHandler(Consumer<AcceptedSocket> handler) {
+        workerHandler = handler;
     }
 
     /** Applies the keys and permissions under {@code devices} in a new services.yml. */
     public void configure(ServicesFile file) {
-        devices.configure(file.devices().values(), name.get());
+        devices.configure(file.devices().values(), ownName.get());
         closeUntrusted();
     }
 
@@ -111,7 +111,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
 
     /** Returns whether the device is connected. */
     public boolean isConnected(String device) {
-        return open.containsValue(device);
+        return deviceBySocket.containsValue(device);
     }
 
     /**
@@ -127,8 +127,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     private void closeUntrusted() {
-        open.forEach((socket, other) -> {
-            if (!hasJoined(other)) {
+        deviceBySocket.forEach((socket, device) -> {
+            if (!hasJoined(device)) {
                 ConnectionFaults.closeQuietly(socket);
             }
         });
@@ -137,18 +137,18 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     @Override
     public Socket connect(String device, String host, int port, Duration timeout) throws IOException {
         if (devices.findByName(device).isEmpty()) {
-            if (plainText) {
+            if (plainTextAllowed) {
                 Socket socket = TlsHandshaker.connectTcp(host, port, timeout);
-                plain.add(socket);
+                plainSockets.add(socket);
                 if (hasJoined(device)) {
-                    plain.closeAll(); // The device joined while this socket was connecting.
+                    plainSockets.closeAll(); // The device joined while this socket was connecting.
                 }
                 return socket;
             }
             // An IOException that is not a refusal lets the caller fall back to aion-core's protocol.
             throw new IOException("the devices have not joined; " + ConnectionFaults.JOIN_ADVICE);
         }
-        return connect(device, host, port, timeout, DeviceTls.DEVICE);
+        return connect(device, host, port, timeout, DeviceTls.ALPN_DEVICE);
     }
 
     /**
@@ -157,8 +157,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
      * @throws IOException with a message for the operator, if the connection fails
      */
     public Socket connectToMaster(MasterAddress master, Duration timeout) throws IOException {
-        TlsSocket socket = connect(master.name(), master.host(), master.port(), timeout, DeviceTls.WORKER);
-        if (!DeviceTls.WORKER.equals(socket.protocol())) {
+        TlsSocket socket = connect(master.name(), master.host(), master.port(), timeout, DeviceTls.ALPN_WORKER);
+        if (!DeviceTls.ALPN_WORKER.equals(socket.protocol())) {
             socket.close();
             throw new DeviceRefusedException("it runs an older AION, which has no workers; update it");
         }
@@ -170,9 +170,9 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         TlsSocket socket;
         try {
             // The master is reached through the joiner, which uses the proxy if one is set.
-            boolean master = masterChoice.master().equals(Optional.of(device));
-            socket = handshaker.dial(
-                    master ? joiner.connect(host, port, timeout) : TlsHandshaker.connectTcp(host, port, timeout),
+            boolean isMaster = masterChoice.master().equals(Optional.of(device));
+            socket = handshaker.handshakeAsClient(
+                    isMaster ? joiner.connect(host, port, timeout) : TlsHandshaker.connectTcp(host, port, timeout),
                     timeout,
                     protocol);
         } catch (IOException e) {
@@ -193,13 +193,13 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     /** Returns an error message if the key does not belong to the device, and otherwise an empty string. */
-    private String keyError(String device, String otherKey) {
-        String known = devices.findByKey(otherKey).map(TrustedDevice::name).orElse("");
-        if (known.equals(device)) {
+    private String keyError(String device, String peerKey) {
+        String keyOwner = devices.findByKey(peerKey).map(TrustedDevice::name).orElse("");
+        if (keyOwner.equals(device)) {
             return "";
         }
-        if (!known.isEmpty()) {
-            return "the device that answers there is '" + known + "'; correct addr or aionPort of '" + device
+        if (!keyOwner.isEmpty()) {
+            return "the device that answers there is '" + keyOwner + "'; correct addr or aionPort of '" + device
                     + "' in devices here. If it has a new name, join it again";
         }
         return "what answers there has another key than '" + device
@@ -213,7 +213,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
      * @throws DeviceRefusedException if the device was removed in the meantime
      */
     private TlsSocket register(TlsSocket socket, String device) throws IOException {
-        open.put(socket, device);
+        deviceBySocket.put(socket, device);
         if (devices.findByName(device).isEmpty()) {
             socket.close();
             throw new DeviceRefusedException("the devices have not joined; " + ConnectionFaults.JOIN_ADVICE);
@@ -223,7 +223,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     private void onClosed(TlsSocket socket) {
-        String device = open.remove(socket);
+        String device = deviceBySocket.remove(socket);
         if (device != null) {
             devices.markSeen(device);
         }
@@ -235,14 +235,14 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
      */
     @Override
     public String refusalToListen(InetAddress address) {
-        if (plainText && devices.all().isEmpty()) {
+        if (plainTextAllowed && devices.joinedDevices().isEmpty()) {
             return "";
         }
         try {
             tls.contexts();
             return "";
         } catch (IOException e) {
-            return plainText ? "" : String.valueOf(e.getMessage());
+            return plainTextAllowed ? "" : String.valueOf(e.getMessage());
         }
     }
 
@@ -250,8 +250,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     public Optional<AcceptedSocket> accept(Socket socket, Duration timeout) throws IOException {
         Optional<AcceptedSocket> accepted = handshake(socket, timeout);
         if (accepted.isPresent()
-                && accepted.get().socket() instanceof TlsSocket encrypted
-                && DeviceTls.WORKER.equals(encrypted.protocol())) {
+                && accepted.get().socket() instanceof TlsSocket tlsSocket
+                && DeviceTls.ALPN_WORKER.equals(tlsSocket.protocol())) {
             workerHandler.accept(accepted.get());
             return Optional.empty();
         }
@@ -263,49 +263,49 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
      * connection without sending anything, or connected only to join.
      */
     private Optional<AcceptedSocket> handshake(Socket socket, Duration timeout) throws IOException {
-        silent.add(socket);
+        awaitingFirstByte.add(socket);
         try (SocketDeadline _ = new SocketDeadline(socket, timeout)) {
             PushbackInputStream in = new PushbackInputStream(socket.getInputStream());
-            int first = in.read();
-            silent.remove(socket);
-            if (first < 0) {
+            int firstByte = in.read();
+            awaitingFirstByte.remove(socket);
+            if (firstByte < 0) {
                 return Optional.empty();
             }
-            in.unread(first);
-            if (first != TLS_FIRST_BYTE) {
-                plain.add(socket);
+            in.unread(firstByte);
+            if (firstByte != TLS_FIRST_BYTE) {
+                plainSockets.add(socket);
                 return Optional.of(new AcceptedSocket(
                         new SocketWrapper(socket, in),
                         "",
-                        plainText ? "" : "kanban come here only encrypted; " + ConnectionFaults.JOIN_ADVICE));
+                        plainTextAllowed ? "" : "kanban come here only encrypted; " + ConnectionFaults.JOIN_ADVICE));
             }
             handshakes.add(socket);
-            TlsSocket accepted = handshaker.accept(socket, in);
-            return accepted.protocol().equals(DeviceTls.JOIN)
-                    ? joiner.acceptJoin(accepted)
-                    : Optional.of(register(accepted));
+            TlsSocket tlsSocket = handshaker.handshakeAsServer(socket, in);
+            return tlsSocket.protocol().equals(DeviceTls.ALPN_JOIN)
+                    ? joiner.acceptJoin(tlsSocket)
+                    : Optional.of(register(tlsSocket));
         } finally {
-            silent.remove(socket);
+            awaitingFirstByte.remove(socket);
             handshakes.remove(socket);
         }
     }
 
-    private AcceptedSocket register(TlsSocket accepted) throws IOException {
-        Optional<TrustedDevice> device = devices.findByKey(accepted.peerKey());
+    private AcceptedSocket register(TlsSocket tlsSocket) throws IOException {
+        Optional<TrustedDevice> device = devices.findByKey(tlsSocket.peerKey());
         if (device.isEmpty()) {
             return new AcceptedSocket(
-                    accepted,
+                    tlsSocket,
                     "",
                     "the devices have not joined, or one has removed the other; " + ConnectionFaults.JOIN_ADVICE);
         }
         return new AcceptedSocket(
-                register(accepted, device.get().name()), device.get().name(), "");
+                register(tlsSocket, device.get().name()), device.get().name(), "");
     }
 
     /** Closes all TLS connections, and stores the last-seen times. */
     @Override
     public void close() {
-        open.keySet().forEach(ConnectionFaults::closeQuietly);
+        deviceBySocket.keySet().forEach(ConnectionFaults::closeQuietly);
         devices.saveLastSeen();
     }
 }

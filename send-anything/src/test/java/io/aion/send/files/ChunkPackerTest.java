@@ -69,15 +69,15 @@ class ChunkPackerTest {
                 Payloads payloads = payloads();
                 ChunkPacker packer = new ChunkPacker(files, payloads)) {
             assertThat(packer.skipTo(expected, chunk)).isTrue();
-            while (packer.chunks() < until && packer.pack(chunk)) {
-                chunk.seal(1, packer.chunks() - 1);
+            while (packer.chunkCount() < until && packer.pack(chunk)) {
+                chunk.seal(1, packer.chunkCount() - 1);
                 incoming.write(chunk);
             }
-            if (packer.chunks() == until) {
+            if (packer.chunkCount() == until) {
                 return false;
             }
             CompletableFuture<String> end = new CompletableFuture<>();
-            incoming.finish(packer.chunks(), failure -> end.complete(String.valueOf(failure)));
+            incoming.finish(packer.chunkCount(), failure -> end.complete(String.valueOf(failure)));
             assertThat(end.get()).isEqualTo("null");
             return true;
         } finally {
@@ -87,7 +87,7 @@ class ChunkPackerTest {
 
     private Frame.Offer offer() throws Exception {
         try (OutgoingFiles files = outgoing()) {
-            return new Frame.Offer(1, "q", "c", 1, false, "", "k", files.fingerprint(), files.bytes(), false, "f", 1);
+            return new Frame.Offer(1, "q", "c", 1, false, "", "k", files.fingerprint(), files.totalBytes(), false, "f", 1);
         }
     }
 
@@ -109,7 +109,7 @@ class ChunkPackerTest {
             for (int i = 0; i < 400; i++) {
                 assertThat(Files.size(received.resolve("many/" + i))).isEqualTo(i);
             }
-            assertThat(fileStore.begin("c_1", "key", offer).isStored()).isTrue();
+            assertThat(fileStore.begin("c_1", "key", offer).isComplete()).isTrue();
         }
     }
 
@@ -138,7 +138,7 @@ class ChunkPackerTest {
             assertThat(send(fileStore, offer, 0, 6)).isFalse();
             Path progress = home.resolve("there/c_1/.in-hand/arriving/key/progress");
             try (ProgressFile file = ProgressFile.open(progress, offer.fingerprint())) {
-                file.synced(1);
+                file.recordSynced(1);
             }
             byte[] bytes = Files.readAllBytes(progress);
             // The id of the boot.
@@ -184,7 +184,7 @@ class ChunkPackerTest {
             Files.createFile(own.resolve("many/empty-" + i));
         }
         try (OutgoingFiles first = outgoing()) {
-            assertThat(first.files()).isEqualTo(10_402);
+            assertThat(first.fileCount()).isEqualTo(10_402);
             assertThatThrownBy(this::outgoing).isInstanceOf(IOException.class).hasMessageContaining("this one follows");
         }
         outgoing().close();

@@ -19,13 +19,13 @@ class DiskSyncerTest {
 
     private static DiskSyncer.SyncBatch write(DiskSyncer disk, Path folder, int files, List<FileChannel> open)
             throws IOException {
-        DiskSyncer.SyncBatch batch = disk.begin();
+        DiskSyncer.SyncBatch batch = disk.firstBatch();
         for (int i = 0; i < files; i++) {
             FileChannel file =
                     FileChannel.open(folder.resolve("f" + i), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             open.add(file);
             file.write(ByteBuffer.allocate(10));
-            batch.finish(file, folder);
+            batch.finishFile(file, folder);
         }
         return batch;
     }

@@ -28,25 +28,25 @@ class IncomingFileStoreTest {
             CompletableFuture<String> end = new CompletableFuture<>();
             stored.finish(0, failure -> end.complete(String.valueOf(failure)));
             assertThat(end.get()).isEqualTo("null");
-            assertThat(stored.isStored()).isTrue();
+            assertThat(stored.isComplete()).isTrue();
             fileStore.release(stored);
             IncomingFiles active = fileStore.begin("c_1", "active", offer);
             Instant now = Instant.now();
-            fileStore.clean(now);
+            fileStore.deleteExpired(now);
             assertThat(names(data)).containsExactly("active", "broken", "stored");
             Path date = data.resolve(".sweeper/date");
             Files.createDirectory(date.getParent());
             Files.createFile(date);
-            fileStore.clean(now.plus(Duration.ofDays(365)));
+            fileStore.deleteExpired(now.plus(Duration.ofDays(365)));
             assertThat(names(data)).as("a clock that AION does not believe").hasSize(3);
             Files.setLastModifiedTime(date, FileTime.from(now.plus(Duration.ofHours(2))));
-            fileStore.clean(now.plus(Duration.ofHours(2)));
+            fileStore.deleteExpired(now.plus(Duration.ofHours(2)));
             assertThat(names(data)).containsExactly("active", "broken");
-            fileStore.clean(now.plus(Duration.ofDays(8)));
+            fileStore.deleteExpired(now.plus(Duration.ofDays(8)));
             assertThat(names(data)).as("the data-sweeper is off").containsExactly("active", "broken");
-            fileStore.clean(now.plus(Duration.ofDays(8)).plus(TrustedClock.JUMP_GRACE_PERIOD));
+            fileStore.deleteExpired(now.plus(Duration.ofDays(8)).plus(TrustedClock.JUMP_GRACE_PERIOD));
             assertThat(names(data)).containsExactly("active");
-            assertThat(active.isStored()).isFalse();
+            assertThat(active.isComplete()).isFalse();
         }
     }
 
@@ -59,8 +59,8 @@ class IncomingFileStoreTest {
         Files.writeString(folder.resolve("files/a"), "a");
         Path note = folder.resolve("progress");
         try (ProgressFile begun = ProgressFile.open(note, 5)) {
-            begun.written(2);
-            begun.synced(2);
+            begun.writtenChunks(2);
+            begun.recordSynced(2);
         }
         try (IncomingFileStore fileStore = new IncomingFileStore(data, 0)) {
             IncomingFiles first = fileStore.begin("c_1", "k", offer);

@@ -20,7 +20,7 @@ class KanbanLocalizerTest {
                     TrailHeaders.LEFT, now + ahead - 20,
                     TrailHeaders.SENT, now + ahead - 10,
                     TrailHeaders.INSTANCE_NUMBER, 2);
-            assertThat(KanbanLocalizer.headers(there, now))
+            assertThat(KanbanLocalizer.localizeHeaders(there, now))
                     .isEqualTo(Map.of(
                             TrailHeaders.ENTERED,
                             now - 40,
@@ -31,6 +31,6 @@ class KanbanLocalizerTest {
                             TrailHeaders.INSTANCE_NUMBER,
                             2));
         }
-        assertThat(KanbanLocalizer.headers(Map.of(), now)).isEqualTo(Map.of(TrailHeaders.SENT, now));
+        assertThat(KanbanLocalizer.localizeHeaders(Map.of(), now)).isEqualTo(Map.of(TrailHeaders.SENT, now));
     }
 }

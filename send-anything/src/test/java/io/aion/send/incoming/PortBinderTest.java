@@ -20,11 +20,11 @@ class PortBinderTest {
         Queue<String> refusedHosts = new ConcurrentLinkedQueue<>(List.of("the disk is full", "the disk is full"));
         CountDownLatch listening = new CountDownLatch(1);
         binder.open(_ -> Objects.requireNonNullElse(refusedHosts.poll(), ""), address -> {
-            binder.opened(address.getPort());
+            binder.markOpened(address.getPort());
             listening.countDown();
         });
         assertThat(listening.await(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(binder.fault()).isEmpty();
+        assertThat(binder.error()).isEmpty();
         binder.close();
     }
 }

@@ -14,7 +14,7 @@ class RefusedHostsTest {
         assertThat(refusedHosts.shouldLog("192.168.0.8:40001", "not joined")).isTrue();
         assertThat(refusedHosts.shouldLog("[fe80::1]:40001", "not joined")).isTrue();
         assertThat(refusedHosts.shouldLog("192.168.0.7:40003", "another name")).isTrue();
-        refusedHosts.accepted("192.168.0.7:40004");
+        refusedHosts.forget("192.168.0.7:40004");
         assertThat(refusedHosts.shouldLog("192.168.0.7:40005", "another name")).isTrue();
         assertThat(refusedHosts.shouldLog("[fe80::1]:40002", "not joined")).isFalse();
     }

@@ -14,7 +14,7 @@ class BacklogPacerTest {
         BacklogPacer pacer = new BacklogPacer();
         long nanos = 0;
         for (int i = 0; i < KANBAN; i++) {
-            nanos += pacer.delay(i * apart.toNanos() / 1_000, (since.toNanos() + nanos) / 1_000, nanos);
+            nanos += pacer.nextDelayNanos(i * apart.toNanos() / 1_000, (since.toNanos() + nanos) / 1_000, nanos);
         }
         return Duration.ofNanos(nanos);
     }

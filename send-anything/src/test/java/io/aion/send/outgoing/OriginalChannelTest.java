@@ -11,13 +11,13 @@ class OriginalChannelTest {
 
     @Test
     void looksAtTheNodePortsOfAllNamespacesOfTheOriginal() {
-        assertThat(OriginalChannel.ports(new Peer("old", "192.0.2.1", Device.DEFAULT_AION_PORT, Set.of())))
+        assertThat(OriginalChannel.candidatePorts(new Peer("old", "192.0.2.1", Device.DEFAULT_AION_PORT, Set.of())))
                 .containsExactly(11_011, 30_100, 31_100, 32_100);
     }
 
     @Test
     void looksOnlyAtThePortThatTheFileNames() {
-        assertThat(OriginalChannel.ports(new Peer("old", "192.0.2.1", 31_100, Set.of())))
+        assertThat(OriginalChannel.candidatePorts(new Peer("old", "192.0.2.1", 31_100, Set.of())))
                 .containsExactly(31_100);
     }
 }

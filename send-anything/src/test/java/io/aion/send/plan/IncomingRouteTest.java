@@ -39,7 +39,7 @@ class IncomingRouteTest {
     @Test
     void aNamedDeviceTakesItAsIfItsSenderHadFinishedItThere() {
         assertThat(of("sensor", 5, true))
-                .isEqualTo(new IncomingRoute.Finished(PublishTarget.onAfterExchange("sensor", "alert", 1), "sensor_1"));
+                .isEqualTo(new IncomingRoute.AsOutput(PublishTarget.onAfterExchange("sensor", "alert", 1), "sensor_1"));
     }
 
     @Test
@@ -67,7 +67,7 @@ class IncomingRouteTest {
                 .contains("'edge-2' does not let 'edge-1' send to 'sensor'", "aionctl device allow edge-1 sensor");
         assertThat(from("edge-3", "sensor", false)).isInstanceOf(IncomingRoute.Direct.class);
         assertThat(refusal(from("edge-4", "recorder", false))).contains("'edge-4'");
-        assertThat(from("edge-1", "sensor", true)).as("leads to recorder").isInstanceOf(IncomingRoute.Finished.class);
+        assertThat(from("edge-1", "sensor", true)).as("leads to recorder").isInstanceOf(IncomingRoute.AsOutput.class);
         assertThat(refusal(from("edge-4", "sensor", true))).contains("send to 'recorder'");
         assertThat(from("edge-1", Names.ERASURES_QUEUE, true)).isInstanceOf(IncomingRoute.Direct.class);
     }

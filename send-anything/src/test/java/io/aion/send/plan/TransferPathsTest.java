@@ -35,7 +35,7 @@ class TransferPathsTest {
 
     @Test
     void whatAFolderOfTheListHoldsIsSentOnce() {
-        assertThat(TransferPaths.distinct(List.of("a/x", "b", "a", "b", "ab", "b/c/d")))
+        assertThat(TransferPaths.indexesToSend(List.of("a/x", "b", "a", "b", "ab", "b/c/d")))
                 .containsExactly(1, 2, 4);
     }
 }

@@ -53,7 +53,7 @@ class FrameCodecTest {
     }
 
     private static byte[] behindLength(Frame frame) {
-        byte[] bytes = FrameCodec.write(frame);
+        byte[] bytes = FrameCodec.encode(frame);
         assertThat(ByteBuffer.wrap(bytes).getInt()).isEqualTo(bytes.length - 4);
         return Arrays.copyOfRange(bytes, 4, bytes.length);
     }
@@ -76,9 +76,9 @@ class FrameCodecTest {
                 new Frame.RetryLater(4, "full"),
                 new Frame.Bye("the end"));
         for (Frame frame : frames) {
-            assertThat(FrameCodec.read(behindLength(frame))).isEqualTo(frame);
+            assertThat(FrameCodec.decode(behindLength(frame))).isEqualTo(frame);
         }
-        assertThat(FrameCodec.read(behindLength(message((byte) 1, (byte) 0))))
+        assertThat(FrameCodec.decode(behindLength(message((byte) 1, (byte) 0))))
                 .usingRecursiveComparison()
                 .isEqualTo(message((byte) 1, (byte) 0));
     }
@@ -90,11 +90,11 @@ class FrameCodecTest {
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
             if (length != first) {
-                assertThatThrownBy(() -> FrameCodec.read(part)).isInstanceOf(ProtocolViolationException.class);
+                assertThatThrownBy(() -> FrameCodec.decode(part)).isInstanceOf(ProtocolViolationException.class);
             }
         }
         // As an AION of version 1 sends it.
-        assertThat(FrameCodec.read(Arrays.copyOf(whole, first)))
+        assertThat(FrameCodec.decode(Arrays.copyOf(whole, first)))
                 .isInstanceOfSatisfying(Frame.KanbanMessage.class, message -> {
                     assertThat(message.body()).containsExactly(1);
                     assertThat(message.filesOf()).isEmpty();
@@ -107,13 +107,13 @@ class FrameCodecTest {
         chunk.begin().put(new byte[] {1, 2, 3});
         chunk.seal(5, 1L << 40);
         ChunkFrame read = new ChunkFrame();
-        System.arraycopy(chunk.frame(), 0, read.frame(), 0, chunk.length());
-        read.received(chunk.length() - 4);
-        assertThat(read.transfer()).isEqualTo(5);
-        assertThat(read.number()).isEqualTo(1L << 40);
+        System.arraycopy(chunk.array(), 0, read.array(), 0, chunk.length());
+        read.setReceivedLength(chunk.length() - 4);
+        assertThat(read.transferId()).isEqualTo(5);
+        assertThat(read.chunkNumber()).isEqualTo(1L << 40);
         assertThat(read.segments().remaining()).isEqualTo(3);
         assertThat(read.isIntact()).isTrue();
-        read.frame()[chunk.length() - 2] ^= 1;
+        read.array()[chunk.length() - 2] ^= 1;
         assertThat(read.isIntact()).isFalse();
     }
 
@@ -127,7 +127,7 @@ class FrameCodecTest {
                 broken[random.nextInt(broken.length)] = (byte) random.nextInt();
             }
             try {
-                assertThat(FrameCodec.read(broken)).isNotNull();
+                assertThat(FrameCodec.decode(broken)).isNotNull();
             } catch (ProtocolViolationException e) {
                 assertThat(e).hasMessageMatching("(?s).+");
             }
@@ -142,7 +142,7 @@ class FrameCodecTest {
         }
         byte[] frame = behindLength(
                 new Frame.KanbanMessage(1, "q", "s", 1, false, "k", Map.copyOf(deep), new byte[0], false, ""));
-        assertThatThrownBy(() -> FrameCodec.read(frame)).hasMessageContaining("deeper");
+        assertThatThrownBy(() -> FrameCodec.decode(frame)).hasMessageContaining("deeper");
     }
 
     @Test
@@ -166,7 +166,7 @@ class FrameCodecTest {
                         "CC",
                         List.of("other")))
                 .build();
-        AMQP.BasicProperties after = MessageProperties.unpack(MessageProperties.pack(before));
+        AMQP.BasicProperties after = MessagePropertiesCodec.unpack(MessagePropertiesCodec.pack(before));
         assertThat(after)
                 .isEqualTo(new AMQP.BasicProperties.Builder()
                         .messageId("k1")
@@ -181,7 +181,7 @@ class FrameCodecTest {
     @Test
     void routingHeadersFromAnotherDeviceAreDropped() {
         Map<String, Object> headers = Map.of("CC", List.of("a"), "BCC", List.of("b"), "mine", "kept");
-        assertThat(MessageProperties.unpack(Map.of("headers", headers)).getHeaders())
+        assertThat(MessagePropertiesCodec.unpack(Map.of("headers", headers)).getHeaders())
                 .containsOnlyKeys("mine");
     }
 }

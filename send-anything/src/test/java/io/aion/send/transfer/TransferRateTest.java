@@ -11,18 +11,18 @@ class TransferRateTest {
     @Test
     void isTheMeanOfTheLastFiveSeconds() {
         TransferRate speed = new TransferRate();
-        speed.sample(-3 * SECOND, 500);
-        assertThat(speed.rate()).isZero();
-        speed.sample(-2 * SECOND, 1_500);
-        assertThat(speed.rate()).isEqualTo(1_000);
+        speed.addSample(-3 * SECOND, 500);
+        assertThat(speed.bytesPerSecond()).isZero();
+        speed.addSample(-2 * SECOND, 1_500);
+        assertThat(speed.bytesPerSecond()).isEqualTo(1_000);
         for (int i = -1; i < 10; i++) {
-            speed.sample(i * SECOND, 1_500 + (i + 2) * 200);
+            speed.addSample(i * SECOND, 1_500 + (i + 2) * 200);
         }
-        assertThat(speed.rate()).isEqualTo(200);
+        assertThat(speed.bytesPerSecond()).isEqualTo(200);
         for (int i = 10; i < 15; i++) {
-            speed.sample(i * SECOND, 10_000);
+            speed.addSample(i * SECOND, 10_000);
         }
-        speed.sample(15 * SECOND, 10_000);
-        assertThat(speed.rate()).isZero();
+        speed.addSample(15 * SECOND, 10_000);
+        assertThat(speed.bytesPerSecond()).isZero();
     }
 }

@@ -21,15 +21,15 @@ class AdmissionsTest {
             Admissions admissions = master.sockets.joiner().admissions();
             assertRefused(one, code, "waits until");
             assertRefused(two, code, "waits until");
-            assertThat(master.sockets.devices().all()).isEmpty();
-            assertThat(admissions.waiting())
+            assertThat(master.sockets.devices().joinedDevices()).isEmpty();
+            assertThat(admissions.applicants())
                     .extracting(Admissions.Applicant::address)
                     .containsExactly("127.0.0.1", "127.0.0.1");
 
-            admissions.admit(admissions.waiting().getFirst().id(), "press-1");
+            admissions.admit(admissions.applicants().getFirst().id(), "press-1");
             for (String name : List.of("press-1", "office", "a b", "")) {
                 assertThatThrownBy(() ->
-                                admissions.admit(admissions.waiting().getLast().id(), name))
+                                admissions.admit(admissions.applicants().getLast().id(), name))
                         .hasMessageContaining("Choose another");
             }
             assertRefused(two, code, "waits until");
@@ -52,9 +52,9 @@ class AdmissionsTest {
             assertRefused(clone, replaced, "replaced");
             assertRefused(clone, code.replace(":" + master.port, ":" + other.port), "another device answers");
             assertRefused(clone, code.substring(0, code.indexOf('+')), "the code is wrong");
-            assertThat(master.sockets.joiner().admissions().waiting()).isEmpty();
-            assertThat(restarted(master, 1).isOpen()).isTrue();
-            assertThat(restarted(master, 3).isOpen()).isFalse();
+            assertThat(master.sockets.joiner().admissions().applicants()).isEmpty();
+            assertThat(restarted(master, 1).hasValidInvitation()).isTrue();
+            assertThat(restarted(master, 3).hasValidInvitation()).isFalse();
         }
     }
 

@@ -13,11 +13,11 @@ class InvitationsTest {
         // Java's clock may begin anywhere, and pass its largest number.
         AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5);
         Invitations invitations = new Invitations(now::get);
-        Invitations.Invitation one = invitations.add(Set.of());
+        Invitations.Invitation one = invitations.create(Set.of());
         now.addAndGet(Invitations.VALIDITY.toNanos() - 1);
-        assertThat(invitations.find(one.letters()::equals)).contains(one);
+        assertThat(invitations.find(one.secret()::equals)).contains(one);
         now.incrementAndGet();
-        assertThat(invitations.find(one.letters()::equals)).isEmpty();
+        assertThat(invitations.find(one.secret()::equals)).isEmpty();
         assertThat(invitations.consume(one)).isFalse();
     }
 
@@ -26,8 +26,8 @@ class InvitationsTest {
         JoinCode code = new JoinCode("fe80::1", 12_012, "7K1M9QXT2BVNRH0C");
         assertThat(code).hasToString("[fe80::1]:12012/7K1M-9QXT-2BVN-RH0C");
         assertThat(JoinCode.parse(code.toString())).isEqualTo(code);
-        assertThat(JoinCode.parse(" [fe80::1]:12012 / 7klm 9qxt-2bvnrhoc ").letters())
+        assertThat(JoinCode.parse(" [fe80::1]:12012 / 7klm 9qxt-2bvnrhoc ").secret())
                 .isEqualTo("7K1M9QXT2BVNRH0C");
-        assertThat(JoinCode.parse("edge-1/7K1M9QXT2BVNRH0C")).isEqualTo(new JoinCode("edge-1", 11_012, code.letters()));
+        assertThat(JoinCode.parse("edge-1/7K1M9QXT2BVNRH0C")).isEqualTo(new JoinCode("edge-1", 11_012, code.secret()));
     }
 }

@@ -36,8 +36,8 @@ class JoinHandshakeTest {
             two.sockets.joiner().join(code, Set.of());
             assertThatThrownBy(() -> three.sockets.joiner().join(code, Set.of()))
                     .hasMessageContaining("was used");
-            assertThat(one.sockets.devices().all()).hasSize(1);
-            assertThat(three.sockets.devices().all()).isEmpty();
+            assertThat(one.sockets.devices().joinedDevices()).hasSize(1);
+            assertThat(three.sockets.devices().joinedDevices()).isEmpty();
             String next = one.invite();
             for (int i = 0; i < 20; i++) {
                 assertThatThrownBy(() -> three.sockets.joiner().join(code, Set.of()))
@@ -60,7 +60,7 @@ class JoinHandshakeTest {
             Thread.ofVirtual().start(() -> {
                 try (Socket in = between.accept();
                         TlsSocket tls =
-                                new TlsSocket(in, in.getInputStream(), in.getOutputStream(), his.server(), _ -> {})) {
+                                new TlsSocket(in, in.getInputStream(), in.getOutputStream(), his.forServer(), _ -> {})) {
                     tls.handshake();
                     DataOutputStream out = new DataOutputStream(tls.getOutputStream());
                     out.writeUTF("edge-1");
@@ -76,7 +76,7 @@ class JoinHandshakeTest {
             String code = "127.0.0.1:" + between.getLocalPort() + "/7K3M-9QXT-2BVN-RH5C";
             assertThatThrownBy(() -> two.sockets.joiner().join(code, Set.of()))
                     .hasMessageContaining("does not know the code");
-            assertThat(two.sockets.devices().all()).isEmpty();
+            assertThat(two.sockets.devices().joinedDevices()).isEmpty();
         }
     }
 
@@ -114,7 +114,7 @@ class JoinHandshakeTest {
             try (Socket socket = two.connect(one)) {
                 DeviceSockets.AcceptedSocket accepted = one.accepted();
                 assertThat(accepted.device()).isEmpty();
-                assertThat(accepted.refusal()).contains("one has removed the other");
+                assertThat(accepted.refusalReason()).contains("one has removed the other");
                 assertThat(socket.isClosed()).isFalse();
             }
         }
@@ -133,10 +133,10 @@ class JoinHandshakeTest {
                     SocketDevice.talk(socket, accepted);
                 }
                 renamed.joiner().join(one.invite(), Set.of());
-                assertThat(one.sockets.devices().all())
+                assertThat(one.sockets.devices().joinedDevices())
                         .singleElement()
                         .satisfies(device -> assertThat(device.name()).isEqualTo("kitchen"))
-                        .satisfies(device -> assertThat(device.allowed()).containsExactly("recorder"));
+                        .satisfies(device -> assertThat(device.allowedServices()).containsExactly("recorder"));
             }
         }
     }

@@ -32,9 +32,9 @@ class TrustedDevicesTest {
         devices.trust("edge-2", "key", "edge-1", Set.of());
         devices.allow("edge-2", Set.of("recorder"), false);
         devices.allow("edge-2", Set.of("siren"), false);
-        assertThat(devices().permits().devices()).containsEntry("edge-2", Set.of("recorder", "siren"));
+        assertThat(devices().permits().allowedByDevice()).containsEntry("edge-2", Set.of("recorder", "siren"));
         devices.allow("edge-2", Set.of(), true);
-        assertThat(devices().permits().devices()).containsEntry("edge-2", Set.of());
+        assertThat(devices().permits().allowedByDevice()).containsEntry("edge-2", Set.of());
     }
 
     @Test
@@ -50,7 +50,7 @@ class TrustedDevicesTest {
             devices.markSeen("edge-2");
         }
 
-        assertThat(devices().findByName("edge-2").orElseThrow().seen()).isEqualTo("2026-01-31T11:20:00Z");
+        assertThat(devices().findByName("edge-2").orElseThrow().lastSeen()).isEqualTo("2026-01-31T11:20:00Z");
     }
 
     @Test
@@ -61,7 +61,7 @@ class TrustedDevicesTest {
                 }) {
             Files.writeString(file, content);
             TrustedDevices devices = devices();
-            assertThat(devices.all()).isEmpty();
+            assertThat(devices.joinedDevices()).isEmpty();
             assertThat(devices.loadError()).contains(file.toString(), "restore the file, or delete it");
             assertThatThrownBy(() -> devices.trust("edge-2", "key", "edge-1", Set.of()))
                     .hasMessage(devices.loadError());

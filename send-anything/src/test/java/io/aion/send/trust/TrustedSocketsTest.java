@@ -44,14 +44,14 @@ class TrustedSocketsTest {
             String typed = one.invite("recorder").replace("-", " ").toLowerCase(java.util.Locale.ROOT);
             TrustedDevice joined = two.sockets.joiner().join(typed, Set.of("all"));
             assertThat(joined.name()).isEqualTo("edge-1");
-            assertThat(one.sockets.devices().findByName("edge-2").orElseThrow().allowed())
+            assertThat(one.sockets.devices().findByName("edge-2").orElseThrow().allowedServices())
                     .containsExactly("recorder");
             for (SocketDevice from : List.of(one, two)) {
                 SocketDevice to = from == one ? two : one;
                 try (Socket socket = from.connect(to)) {
                     DeviceSockets.AcceptedSocket accepted = to.accepted();
                     assertThat(accepted.device()).isEqualTo(from.name);
-                    assertThat(accepted.refusal()).isEmpty();
+                    assertThat(accepted.refusalReason()).isEmpty();
                     SocketDevice.talk(socket, accepted);
                     assertThat(from.sockets.isConnected(to.name)).isTrue();
                     accepted.socket().close();
@@ -62,9 +62,9 @@ class TrustedSocketsTest {
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
             // Who comes back after a start is known.
             TrustedDevices again = new TrustedDevices(two.folder.resolve("trusted"), IN_1970);
-            assertThat(again.all())
-                    .containsExactlyElementsOf(two.sockets.devices().all());
-            assertThat(again.findByName("edge-1").orElseThrow().seen()).isEqualTo(IN_1970.instant());
+            assertThat(again.joinedDevices())
+                    .containsExactlyElementsOf(two.sockets.devices().joinedDevices());
+            assertThat(again.findByName("edge-1").orElseThrow().lastSeen()).isEqualTo(IN_1970.instant());
         }
     }
 
@@ -157,7 +157,7 @@ class TrustedSocketsTest {
             for (byte[] plain : List.of("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII), new byte[5])) {
                 try (Socket socket = new Socket("127.0.0.1", one.port)) {
                     socket.getOutputStream().write(plain);
-                    assertThat(one.accepted().refusal()).contains("only encrypted");
+                    assertThat(one.accepted().refusalReason()).contains("only encrypted");
                 }
             }
             List<Socket> silent = new ArrayList<>();
@@ -190,7 +190,7 @@ class TrustedSocketsTest {
                 int answer = out.getInputStream().read();
                 int tooMany = 10;
                 CountDownLatch closed = new CountDownLatch(tooMany);
-                for (int i = 0; i < TrustedSockets.MAX_SILENT + tooMany; i++) {
+                for (int i = 0; i < TrustedSockets.MAX_AWAITING_FIRST_BYTE + tooMany; i++) {
                     Socket socket = new Socket("127.0.0.1", one.port);
                     silent.add(socket);
                     Thread.ofVirtual().start(() -> {
@@ -223,7 +223,7 @@ class TrustedSocketsTest {
             try (Socket socket = two.connect(one)) {
                 socket.getOutputStream().write(0);
                 DeviceSockets.AcceptedSocket accepted = one.accepted();
-                assertThat(accepted.device() + accepted.refusal()).isEmpty();
+                assertThat(accepted.device() + accepted.refusalReason()).isEmpty();
                 assertThat(accepted.socket().getInputStream().read()).isZero();
             }
             try (Socket from = two.connect(one);

@@ -3,29 +3,29 @@ package io.aion.send.plan;
 import java.net.InetAddress;
 
 /** The policy for unencrypted connections: loopback is always allowed, and other addresses need an explicit setting. */
-public final class PlainText {
+public final class PlainTextPolicy {
 
     /** The property that allows unencrypted connections with other hosts. */
-    public static final String SETTING = "aion.send-anything.plain-text";
+    public static final String PROPERTY_NAME = "aion.send-anything.plain-text";
 
-    private PlainText() {}
+    private PlainTextPolicy() {}
 
     /** Returns why sending to the address is forbidden, or an empty string if it is allowed. */
-    public static String refusal(InetAddress address, boolean allowed) {
-        return allowed || address.isLoopbackAddress()
+    public static String refusalToSend(InetAddress address, boolean plainTextAllowed) {
+        return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
                 : "AION would send kanban unencrypted to " + address.getHostAddress() + ", another host; " + hint();
     }
 
     /** Returns why listening on the address is forbidden, or an empty string if it is allowed. */
-    public static String refusalToListen(InetAddress address, boolean allowed) {
-        return allowed || address.isLoopbackAddress()
+    public static String refusalToListen(InetAddress address, boolean plainTextAllowed) {
+        return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
                 : "AION would take unencrypted kanban of anybody who reaches " + address.getHostAddress() + "; "
                         + hint();
     }
 
     private static String hint() {
-        return SETTING + "=true allows it, for networks in which you trust every machine";
+        return PROPERTY_NAME + "=true allows it, for networks in which you trust every machine";
     }
 }

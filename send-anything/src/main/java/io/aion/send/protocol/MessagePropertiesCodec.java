@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Converts AMQP message properties to and from the map in a {@link Frame.KanbanMessage}. */
-public final class MessageProperties {
+public final class MessagePropertiesCodec {
 
     private static final String CONTENT_TYPE = "contentType";
     private static final String CONTENT_ENCODING = "contentEncoding";
@@ -23,15 +23,15 @@ public final class MessageProperties {
     private static final String HEADERS = "headers";
 
     private static final String COPY = "copy";
-    private static final int PERSISTENT = 2;
+    private static final int PERSISTENT_DELIVERY_MODE = 2;
     /** The prefixes of the headers in which the local RabbitMQ records delivery history. */
-    private static final List<String> LOCAL_PREFIXES =
+    private static final List<String> HISTORY_HEADER_PREFIXES =
             List.of("x-death", "x-first-death-", "x-last-death-", "x-delivery-count", "x-acquired-count");
 
     /** The headers that would make the remote RabbitMQ route copies to further queues. */
     private static final Set<String> ROUTING_HEADERS = Set.of("CC", "BCC");
 
-    private MessageProperties() {}
+    private MessagePropertiesCodec() {}
 
     /**
      * Packs the properties that are meaningful on another device. Omits the user ID, the expiration, and the headers
@@ -39,20 +39,20 @@ public final class MessageProperties {
      */
     public static Map<String, @Nullable Object> pack(AMQP.BasicProperties properties) {
         Map<String, @Nullable Object> packed = new LinkedHashMap<>();
-        put(packed, CONTENT_TYPE, properties.getContentType());
-        put(packed, CONTENT_ENCODING, properties.getContentEncoding());
-        put(packed, PRIORITY, properties.getPriority());
-        put(packed, CORRELATION_ID, properties.getCorrelationId());
-        put(packed, REPLY_TO, properties.getReplyTo());
-        put(packed, MESSAGE_ID, properties.getMessageId());
-        put(packed, TIMESTAMP, properties.getTimestamp());
-        put(packed, TYPE, properties.getType());
-        put(packed, APP_ID, properties.getAppId());
+        putIfNotNull(packed, CONTENT_TYPE, properties.getContentType());
+        putIfNotNull(packed, CONTENT_ENCODING, properties.getContentEncoding());
+        putIfNotNull(packed, PRIORITY, properties.getPriority());
+        putIfNotNull(packed, CORRELATION_ID, properties.getCorrelationId());
+        putIfNotNull(packed, REPLY_TO, properties.getReplyTo());
+        putIfNotNull(packed, MESSAGE_ID, properties.getMessageId());
+        putIfNotNull(packed, TIMESTAMP, properties.getTimestamp());
+        putIfNotNull(packed, TYPE, properties.getType());
+        putIfNotNull(packed, APP_ID, properties.getAppId());
         if (properties.getHeaders() != null) {
             Map<String, @Nullable Object> headers = new LinkedHashMap<>(properties.getHeaders());
             headers.keySet()
                     .removeIf(name -> ROUTING_HEADERS.contains(name)
-                            || LOCAL_PREFIXES.stream().anyMatch(name::startsWith));
+                            || HISTORY_HEADER_PREFIXES.stream().anyMatch(name::startsWith));
             packed.put(HEADERS, headers);
         }
         return packed;
@@ -71,33 +71,33 @@ public final class MessageProperties {
     /** Builds the properties of a persistent message. Skips values that are missing or have the wrong type. */
     public static AMQP.BasicProperties unpack(Map<String, @Nullable Object> packed) {
         Map<String, Object> headers = new LinkedHashMap<>();
-        if (packed.get(HEADERS) instanceof Map<?, ?> given) {
-            given.forEach((name, value) -> headers.put(String.valueOf(name), value));
+        if (packed.get(HEADERS) instanceof Map<?, ?> packedHeaders) {
+            packedHeaders.forEach((name, value) -> headers.put(String.valueOf(name), value));
         }
         // Another device must not choose the queues that its kanban reach here.
         headers.keySet().removeAll(ROUTING_HEADERS);
         return new AMQP.BasicProperties.Builder()
-                .contentType(text(packed, CONTENT_TYPE))
-                .contentEncoding(text(packed, CONTENT_ENCODING))
+                .contentType(stringOrNull(packed, CONTENT_TYPE))
+                .contentEncoding(stringOrNull(packed, CONTENT_ENCODING))
                 .priority(packed.get(PRIORITY) instanceof Integer priority ? priority : null)
-                .correlationId(text(packed, CORRELATION_ID))
-                .replyTo(text(packed, REPLY_TO))
-                .messageId(text(packed, MESSAGE_ID))
+                .correlationId(stringOrNull(packed, CORRELATION_ID))
+                .replyTo(stringOrNull(packed, REPLY_TO))
+                .messageId(stringOrNull(packed, MESSAGE_ID))
                 .timestamp(packed.get(TIMESTAMP) instanceof Date date ? date : null)
-                .type(text(packed, TYPE))
-                .appId(text(packed, APP_ID))
+                .type(stringOrNull(packed, TYPE))
+                .appId(stringOrNull(packed, APP_ID))
                 .headers(headers)
-                .deliveryMode(PERSISTENT)
+                .deliveryMode(PERSISTENT_DELIVERY_MODE)
                 .build();
     }
 
-    private static void put(Map<String, @Nullable Object> packed, String name, @Nullable Object value) {
+    private static void putIfNotNull(Map<String, @Nullable Object> packed, String name, @Nullable Object value) {
         if (value != null) {
             packed.put(name, value);
         }
     }
 
-    private static @Nullable String text(Map<String, @Nullable Object> packed, String name) {
+    private static @Nullable String stringOrNull(Map<String, @Nullable Object> packed, String name) {
         return packed.get(name) instanceof String text ? text : null;
     }
 }

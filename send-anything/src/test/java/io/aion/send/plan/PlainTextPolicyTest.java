@@ -7,21 +7,21 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Addresses are judged here, never connected to. */
-class PlainTextTest {
+class PlainTextPolicyTest {
 
     @Test
     void onlyThisMachineUnlessOthersAreAllowed() {
         for (String here : List.of("127.0.0.1", "127.1.2.3", "::1")) {
             InetAddress address = InetAddress.ofLiteral(here);
-            assertThat(PlainText.refusal(address, false)).isEmpty();
-            assertThat(PlainText.refusalToListen(address, false)).isEmpty();
+            assertThat(PlainTextPolicy.refusalToSend(address, false)).isEmpty();
+            assertThat(PlainTextPolicy.refusalToListen(address, false)).isEmpty();
         }
         for (String other : List.of("0.0.0.0", "192.0.2.1", "2001:db8::1", "::")) {
             InetAddress address = InetAddress.ofLiteral(other);
-            assertThat(PlainText.refusal(address, false)).contains(PlainText.SETTING + "=true");
-            assertThat(PlainText.refusalToListen(address, false)).contains(PlainText.SETTING + "=true");
-            assertThat(PlainText.refusal(address, true)).isEmpty();
-            assertThat(PlainText.refusalToListen(address, true)).isEmpty();
+            assertThat(PlainTextPolicy.refusalToSend(address, false)).contains(PlainTextPolicy.PROPERTY_NAME + "=true");
+            assertThat(PlainTextPolicy.refusalToListen(address, false)).contains(PlainTextPolicy.PROPERTY_NAME + "=true");
+            assertThat(PlainTextPolicy.refusalToSend(address, true)).isEmpty();
+            assertThat(PlainTextPolicy.refusalToListen(address, true)).isEmpty();
         }
     }
 }

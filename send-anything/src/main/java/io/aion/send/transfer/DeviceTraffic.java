@@ -8,35 +8,35 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The transfers, byte counters and rate limit for one other device. They outlive connections. */
-public final class Traffic {
+public final class DeviceTraffic {
 
     private final Set<Transfer> transfers = ConcurrentHashMap.newKeySet();
-    private final LongAdder sent = new LongAdder();
-    private final LongAdder received = new LongAdder();
-    private final TransferRate speed = new TransferRate();
+    private final LongAdder sentBytes = new LongAdder();
+    private final LongAdder receivedBytes = new LongAdder();
+    private final TransferRate transferRate = new TransferRate();
     private final Throttle throttle = new Throttle();
 
     /**
      * Sets the limit for sending to the device.
      *
-     * @param bytes bytes per second; 0 for no limit
+     * @param bytesPerSecond bytes per second; 0 for no limit
      */
-    public void limit(long bytes) {
-        throttle.limit(bytes);
+    public void rateLimit(long bytesPerSecond) {
+        throttle.rateLimit(bytesPerSecond);
     }
 
     /** Returns the sending limit in bytes per second, or 0 if there is none. */
-    public long limit() {
-        return throttle.limit();
+    public long rateLimit() {
+        return throttle.rateLimit();
     }
 
     /** Adds a transfer that has started. */
-    public void begin(Transfer transfer) {
+    public void add(Transfer transfer) {
         transfers.add(transfer);
     }
 
     /** Removes a transfer that has completed or failed. */
-    public void end(Transfer transfer) {
+    public void remove(Transfer transfer) {
         transfers.remove(transfer);
     }
 
@@ -44,82 +44,82 @@ public final class Traffic {
      * Releases the threads that wait for the rate limit, and marks the outgoing transfers as interrupted. The transfers
      * stay listed until the next connection.
      */
-    public void interrupt() {
+    public void onDisconnected() {
         throttle.close();
-        transfers.stream().filter(transfer -> transfer.identity().out()).forEach(Transfer::interrupt);
+        transfers.stream().filter(transfer -> transfer.identity().isOutgoing()).forEach(Transfer::markInterrupted);
     }
 
     /**
      * Prepares for a new connection. Removes the interrupted outgoing transfers, which the sender adds again when it
      * resumes them.
      */
-    public void connected() {
+    public void onConnected() {
         clearOutgoing();
         throttle.open();
     }
 
     /** Removes all outgoing transfers. */
     public void clearOutgoing() {
-        transfers.removeIf(transfer -> transfer.identity().out());
+        transfers.removeIf(transfer -> transfer.identity().isOutgoing());
     }
 
     /** Waits until a kanban of this size may be sent, and counts it. */
     public void acquireKanban(int bytes) {
         throttle.acquireKanban(bytes);
-        sent.add(bytes);
+        sentBytes.add(bytes);
     }
 
     /**
      * Waits until the next slice of a file may be sent, and counts it.
      *
-     * @return the size of the slice, at most {@code wanted}
+     * @return the size of the slice, at most {@code maxBytes}
      */
-    public int acquireSlice(int wanted) {
-        int slice = throttle.acquireSlice(wanted);
-        sent.add(slice);
-        return slice;
+    public int acquireSlice(int maxBytes) {
+        int sliceBytes = throttle.acquireSlice(maxBytes);
+        sentBytes.add(sliceBytes);
+        return sliceBytes;
     }
 
     /** Adds to the count of received bytes. */
-    public void received(long bytes) {
-        received.add(bytes);
+    public void receivedBytes(long bytes) {
+        receivedBytes.add(bytes);
     }
 
     /** Returns the bytes sent since AION started. */
-    public long sent() {
-        return sent.sum();
+    public long sentBytes() {
+        return sentBytes.sum();
     }
 
     /** Returns the bytes received since AION started. */
-    public long received() {
-        return received.sum();
+    public long receivedBytes() {
+        return receivedBytes.sum();
     }
 
     /** Returns the bytes per second in both directions, over the last few seconds. */
-    public long rate() {
-        return speed.rate();
+    public long bytesPerSecond() {
+        return transferRate.bytesPerSecond();
     }
 
     /** Returns the unfinished transfers, oldest first. */
     public List<Transfer> transfers() {
         return transfers.stream()
                 .sorted(Comparator.comparing(
-                                (Transfer transfer) -> transfer.identity().since())
-                        .thenComparing(transfer -> transfer.identity().kanban()))
+                                (Transfer transfer) -> transfer.identity().startedAt())
+                        .thenComparing(transfer -> transfer.identity().kanbanId()))
                 .toList();
     }
 
     /** Returns the outgoing transfer of the given kanban. */
-    public Optional<Transfer> findOutgoing(String kanban) {
+    public Optional<Transfer> findOutgoing(String kanbanId) {
         return transfers.stream()
-                .filter(transfer -> transfer.identity().out())
-                .filter(transfer -> transfer.identity().kanban().equals(kanban))
+                .filter(transfer -> transfer.identity().isOutgoing())
+                .filter(transfer -> transfer.identity().kanbanId().equals(kanbanId))
                 .findFirst();
     }
 
     /** Records the byte counts at the given monotonic time. The rates are computed from these samples. */
-    void sample(long nanos) {
-        speed.sample(nanos, sent.sum() + received.sum());
-        transfers.forEach(transfer -> transfer.sample(nanos));
+    void sample(long nowNanos) {
+        transferRate.addSample(nowNanos, sentBytes.sum() + receivedBytes.sum());
+        transfers.forEach(transfer -> transfer.sample(nowNanos));
     }
 }
